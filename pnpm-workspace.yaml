@@ -64,12 +64,14 @@ catalog:
   cookie: 2.0.2
   csv-parse: 7.0.3
   fflate: 0.8.4
+  hucre: 1.3.0
   hyparquet: 1.35.1
   hyparquet-writer: 0.17.0
   jose: 6.3.1
   modern-tar: 0.8.7
   mongodb: 8.0.0
   mysql2: 3.27.0
+  numfmt: 4.2.0
   openid-client: 6.9.1
   # A release whose tokens need no instruction after Istanbul.
   openzeppelin-istanbul: npm:@openzeppelin/contracts@5.4.0
@@ -77,8 +79,6 @@ catalog:
   picocolors: 1.1.1
   preact: 11.3.0
   prom-client: 15.1.3
-  read-excel-file: 9.3.20
-  # The parser of read-excel-file, so that both read a workbook alike.
   saxen: 11.2.0
   secp256k1: 5.0.2
   semver: 7.8.6

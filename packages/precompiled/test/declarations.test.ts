@@ -42,7 +42,9 @@ describe('the built-in contracts', () => {
     expect(table && 'address' in table ? table.address : null).toBe(contract.address)
     expect(table?.memory).toBe(contract.countsCalldata ? 'calldata' : 'output')
     // The extensions `ownership` and `safe_rules` add these functions.
-    const of2x = table?.functions.filter(({ name }) => !['renounceManagers', 'assignTable'].includes(name))
+    const of2x = table?.functions.filter(
+      ({ name }) => !['renounceManagers', 'assignTable'].includes(name),
+    )
     const functions = (of2x ?? []).map(({ selectorText, mutability }) => ({
       signature: selectorText,
       keccak256: to0x(selectorOf(selectorText, standardSuite)),

@@ -8,11 +8,12 @@ import { commands, type ServiceClient } from '../src/internal.ts'
 import { GROUP as group, type Members, startMembers } from './members.ts'
 import { cancelLatest, interruptedAfter, runCommand } from './run-command.ts'
 import { quickTime, write } from './support.ts'
+import { type TestCell, workbookOf } from './workbooks.ts'
 
 let members: Members
 let client: ServiceClient
 
-function run(name: string, content: string, options?: Partial<ListOptions>) {
+function run(name: string, content: string | Uint8Array, options?: Partial<ListOptions>) {
   const { folder } = members.initOf('bank')
   const file = join(folder, name)
   writeFileSync(file, content)
@@ -295,4 +296,44 @@ describe('an interrupted list after any combination of edits', { concurrent: fal
       ).toEqual({ repeated: [], skipped: [], isRefused: false })
     }
   })
+})
+
+describe('a workbook whose rows were paid with their stored values', { concurrent: false }, () => {
+  let lists = 0
+  const numbered =
+    (start: number, format: string) =>
+    (at: number): TestCell => [start + at, format]
+  // Earlier releases read such a workbook like the CSV file that this test pays first.
+  it.each<[string, (at: number) => string, (at: number) => TestCell, string?]>([
+    ['reference', (at) => `41${at}`, numbered(410, '"INV-2027-"0000')],
+    ['reference', (at) => `2027-03-2${at}`, numbered(46_466, 'dddd d mmmm')],
+    ['reference', (at) => `2023-01-2${at}`, numbered(44_946, 'yyyy-mm-dd'), 'date1904="true"'],
+    ['reference', () => '', (at) => `<![CDATA[R&D-${at}]]>`],
+    ['serial', (at) => `123456${at}`, numbered(1_234_560, '"PAY-"0')],
+    ['invoice', (at) => `8081${at}`, numbered(80_810, '"INV-"0')],
+    ['period', (at) => `2027-03-2${at}`, numbered(46_466, 'd-mmm-yy')],
+  ])(
+    'stops, and continues without paying again: %s %#',
+    async (column, stored, cell, settings = '') => {
+      const amount = 7000 + 10 * lists++
+      const header = ['receiver', 'amount', column]
+      const paid = [header, ...[1, 2].map((at) => ['shop', amount + at, stored(at)])]
+      expect((await run(`stored${amount}`, paid.join('\n'))).exitCode).toBe(0)
+      const [latest] = (await client.call('listBatches', { group })).items
+      const rows = [1, 2, 3].map((at) => ['shop', amount + at, cell(at)])
+      const file = workbookOf([header, ...rows], { settings })
+      const before = await balance()
+      for (const [name, batch] of [
+        [`stored${amount}`],
+        [`other${amount}`],
+        ['named', `b${amount}`],
+      ])
+        expect(await run(name!, file, { batch })).toEqual({
+          exitCode: 2,
+          text: expect.stringContaining('nothing was paid'),
+        })
+      expect((await run(`stored${amount}`, file, { continued: latest?.list })).exitCode).toBe(0)
+      expect(before - (await balance())).toBe(amount + 3)
+    },
+  )
 })

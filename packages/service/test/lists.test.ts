@@ -1,12 +1,11 @@
 // @module-tag system
 import { Buffer } from 'node:buffer'
-import { readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { systemClock } from '@bcos-ts/common'
 import { until } from '@bcos-ts/common/internal/testing'
 import { memberPath } from '@bcos-ts/shell/internal'
 import { ClassicLevel } from 'classic-level'
-import { strFromU8, strToU8, unzipSync, zipSync } from 'fflate'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import type { ListOptions } from '../src/commands/lists/pay.ts'
 import { digestOf } from '../src/digest.ts'
@@ -262,91 +261,6 @@ describe('a list in several encodings', { concurrent: false }, () => {
       await pays(amount, name, fileOf(3, 4, 5, 6), { encoding, ...same }, later)
     },
   )
-})
-
-describe('a workbook of LibreOffice', { concurrent: false }, () => {
-  const workbook = readFileSync(new URL('fixtures/payments.xlsx', import.meta.url))
-  const rows = 'shop 1,250.10 cny 2027-03-01 1; shop 37.50 cny 货款 2'
-  const changed = (
-    from: string | RegExp,
-    to: string,
-    part = 'worksheets/sheet1',
-    of: Uint8Array = workbook,
-  ) => {
-    const [parts, path] = [unzipSync(of), `xl/${part}.xml`]
-    return zipSync({ ...parts, [path]: strToU8(strFromU8(parts[path]!).replace(from, to)) })
-  }
-
-  it('has numbers, dates, formulas and a total', async () => {
-    expect(await shown(workbook, { sheet: '付款' })).toBe(rows)
-    expect(await shown(changed('>1250.1<', '>1250.0999999999999<'), { sheet: '付款' })).toBe(rows)
-  })
-
-  it.each([
-    ['>37.5<', '>37.499999999999993<'],
-    ['>1250.1<', '>1.2501000000000001E3<'],
-    [/(<c) r="(?!C7)\w+"/g, '$1'],
-    [/(<c|<row) r="(?![AC]7)\w+"/g, '$1'],
-    [/(<c) r="[B-D][1-5]"|(<row) r="\d+"/g, '$1$2'],
-  ])('is read as a spreadsheet shows it with %s as %j', async (from, to) => {
-    expect(await shown(changed(from, to), { sheet: '付款' })).toBe(rows)
-  })
-
-  it('pays no result of a formula that the file marks as outdated', async () => {
-    const marked = (mark: string, of?: Uint8Array) =>
-      changed('<calcPr ', `$&${mark} `, 'workbook', of)
-    const constants = changed(/<f[ >].*?<\/f>/g, '')
-    const range = changed('<v>1250.1<', '<f t="array" ref="A1:F9">X</f>$&', undefined, constants)
-    for (const file of [
-      marked('fullCalcOnLoad="true"'),
-      marked('calcCompleted="0"'),
-      changed('</sheetData>', '$&<sheetCalcPr fullCalcOnLoad="1"/>'),
-    ])
-      expect(await shown(file, { sheet: '付款' })).toMatch(/marks as outdated.*nothing was paid/s)
-    const ofRange = await shown(marked('fullCalcOnLoad="1"', range), { sheet: '付款' })
-    expect(ofRange.match(/marks as outdated/g)?.length).toBeGreaterThanOrEqual(2)
-    expect(await shown(marked('fullCalcOnLoad="1"', constants), { sheet: '付款' })).toBe(rows)
-  })
-
-  it('names each cell that a person sees in another way', async () => {
-    expect(await shown(workbook)).toContain('--sheet: "付款", "traps"')
-    expect((await shown(workbook, { sheet: 'traps' })).split('\n')).toEqual(
-      [
-        'is hidden',
-        'too many decimals',
-        'not a number',
-        'shows an error',
-        'another unit',
-        'another unit',
-        'another unit',
-        'struck through',
-        'lost its digits',
-        'merged',
-        'nothing was paid',
-      ].map((one) => expect.stringContaining(one)),
-    )
-  })
-
-  it.each([
-    ['<v>37.5</v>', '', 'formula without a stored result'],
-    ['>1250.1<', '>1250.10000000000000001<', 'too many decimals'],
-    [
-      /<c (r="\w+")[^>]*><v>1250.1<\/v><\/c>/,
-      '<c $1 t="inlineStr"><is><r><rPr><strike/></rPr><t>9</t></r><r><t>8</t></r></is></c>',
-      'partly struck',
-    ],
-    ['<cols>', '<cols><col min="3" max="3" hidden="1"/>', 'hidden column'],
-    ['</sheetData>', '<row r="999999"><c r="XFD999999"><v>1</v></c></row>$&', 'a sheet can use'],
-    [/<\/row>/g, '', 'damaged'],
-    ['</sheetData>', '<c r="A99"><v>1</v></c>$&', 'damaged'],
-  ])('is refused with %s as %j', async (from, to, reason) => {
-    expect(await shown(changed(from, to), { sheet: '付款' })).toContain(reason)
-  })
-
-  it('is not unpacked beyond the limit', async () => {
-    const bomb = zipSync({ 'xl/workbook.xml': new Uint8Array(49 * 2 ** 20) }, { level: 1 })
-    expect(await shown(bomb)).toContain('48 MiB')
-  })
 })
 
 describe('the identity of a list', { concurrent: false }, () => {

@@ -250,7 +250,8 @@ async function hintedBy(
   file: ListedFile,
 ): Promise<readonly OperationRecord[]> {
   const place = { ...file.own, file: file.name, edition: file.contentDigest, rows: 0, period: '' }
-  const hints = await mapInSlices(file.rows, (row) => {
+  const rows = file.rows.flatMap((row) => (row.unformatted ? [row, row.unformatted] : row))
+  const hints = await mapInSlices(rows, (row) => {
     const { request, serial, invoice } = row
     const terms = { ...request, list: { ...place, serial, invoice } }
     return [terms, ...legacyTermsOf(row)].flatMap(hintsOf)

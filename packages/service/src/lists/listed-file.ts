@@ -11,7 +11,7 @@ import { mapInSlices } from '../operations/slices.ts'
 import { type Traits, traitsOf } from './entries.ts'
 import { otherReadingsOf, type RowReading } from './garbled.ts'
 import { contentOf, isStableSerial } from './keys.ts'
-import type { ListedPayment } from './reading/payments.ts'
+import { type ListedPayment, withTexts } from './reading/payments.ts'
 
 export const ID_LENGTH = 12
 const FILE_NAME_MAX = 80
@@ -19,6 +19,8 @@ const FILE_NAME_MAX = 80
 export interface Row extends ListedPayment, Traits {
   /** What the row's bytes give in other encodings. Computed at the first call. */
   readonly otherReadings: () => readonly RowReading[]
+  /** The row with the values that its workbook stores, if it shows other texts. A change of format makes no new debt. */
+  readonly unformatted?: Row | undefined
 }
 
 /** Identifies a payment list. `batch` is the name that the user gave it with `--batch`, or an empty text. */
@@ -74,7 +76,15 @@ export async function listedFileOf(
     const asset = assets.get(one.request.asset) ?? one.asset
     let readings: readonly RowReading[] | undefined
     const otherReadings = () => (readings ??= otherReadingsOf({ ...one, asset }))
-    return { ...one, asset, otherReadings, ...traitsOf({ ...one.request, asset: asset.name }) }
+    const rowOf = (read: ListedPayment): Row => ({
+      ...read,
+      asset,
+      otherReadings,
+      ...traitsOf({ ...read.request, asset: asset.name }),
+    })
+    const texts = one.unformattedTexts
+    const unformatted = texts && rowOf({ ...one, ...withTexts(one, texts), invoice: texts.invoice })
+    return { ...rowOf(one), unformatted }
   })
   const cells = await mapInSlices(
     rows,

@@ -55,7 +55,8 @@ export async function pairingOf(
     const find = rewrittenFinder(batch, left, all, filesWithSameSerials(entries, all))
     const findGarbled = (row: Row): Entry | undefined =>
       row.otherReadings().values().map(find).find(Boolean)
-    for (const row of await pair(find)) rewritten.set(row, 'rewritten')
+    for (const row of await pair((one) => find(one) ?? (one.unformatted && find(one.unformatted))))
+      rewritten.set(row, 'rewritten')
     if (pairs.size < entries.length)
       for (const row of await pair(findGarbled)) rewritten.set(row, 'garbled')
   }
@@ -93,7 +94,9 @@ function filesWithSameSerials(
   entries: readonly Entry[],
   all: readonly Row[],
 ): ReadonlySet<unknown> {
-  const serials = new Set(all.map(({ serial }) => serial).filter(isStableSerial))
+  const serials = new Set(
+    all.flatMap((row) => [row.serial, row.unformatted?.serial]).filter(isStableSerial),
+  )
   return new Set(
     entries.flatMap(({ terms: { list } }) =>
       list && serials.has(list.serial) ? list.edition : [],

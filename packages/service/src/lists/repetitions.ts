@@ -36,7 +36,9 @@ export function repeatedSerials(
 ): readonly Conflict[] {
   const bySerial = latestBy(entries, ({ terms }) => terms.list?.serial ?? '')
   return rows.flatMap((row) => {
-    const entry = isStableSerial(row.serial) ? bySerial.get(row.serial) : undefined
+    const [entry] = [row.serial, row.unformatted?.serial ?? '']
+      .filter(isStableSerial)
+      .flatMap((serial) => bySerial.get(serial) ?? [])
     return entry === undefined ? [] : { kind: 'serial', row, entry }
   })
 }
@@ -89,7 +91,7 @@ export function repeatedPayments(
     )
   }
   return (entries.length + misread.length === 0 ? [] : rows).flatMap((row) => {
-    const equal = equalTo(row)
+    const equal = equalTo(row) ?? (row.unformatted && equalTo(row.unformatted))
     if (equal !== undefined) return { kind: 'equal', row, entry: equal }
     const misreadPayment = misreadPaymentOf(row)
     if (misreadPayment !== undefined) return { kind: 'similar', row, entry: misreadPayment }

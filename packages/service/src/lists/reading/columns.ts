@@ -165,7 +165,7 @@ export function namedColumns(option: string | undefined): NamedColumns {
 }
 
 /** Converts the letters of a spreadsheet column to its index: 0 for `A`, and 26 for `AA`. */
-export const indexOfLetters = (letters: string): number =>
+const indexOfLetters = (letters: string): number =>
   letters.split('').reduce((sum, one) => 26 * sum + one.charCodeAt(0) - 64, 0) - 1
 
 /** Returns the indexes of the columns that the user means by a header text, a column letter or a column number. */

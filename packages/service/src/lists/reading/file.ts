@@ -20,16 +20,8 @@ import {
   TITLES_MAX,
 } from './columns.ts'
 import { encodingNamed, listText } from './decoding.ts'
-import { type Line, type Sheet, textSheet } from './lines.ts'
-import {
-  isCheck,
-  isTotalLabel,
-  type Remark,
-  remarkOf,
-  shownCells,
-  skipAdvice,
-  titleCells,
-} from './totals.ts'
+import { CELL_FAULTS, type Line, type Sheet, textSheet } from './lines.ts'
+import { isCheck, isTotalLabel, type Remark, remarkOf, skipAdvice, titleCells } from './totals.ts'
 import { isAmount, isDate, plain, TOTAL, unitsIn } from './words.ts'
 
 const ROWS_MAX = 20_000
@@ -39,6 +31,9 @@ const PAGE =
 const TOTAL_WORD = new RegExp(`^${TOTAL}:?$`)
 const SIGNATURE =
   /^(?:制[表单]|[审复]核|审批|批准|经办|出纳|会计|签[字名章]|(?:prepared|approved|checked|authori[sz]ed) by|signature|unterschrift)/
+
+/** A total or a note pays nothing, so it counts as it is shown, whatever its format does. */
+const FORMAT_FAULTS = new Set(['otherAmountShown', 'unclearFormat', 'dateCell'])
 
 export interface ReadingOptions {
   readonly columns?: string | undefined
@@ -66,8 +61,10 @@ export interface FileRow extends Readonly<Record<Exclude<Column, 'receiver'> | '
    * dates. Bare digits are kept even if they look like a date, since they may be an id.
    */
   readonly details: readonly string[]
-  /** The number format of the amount, if it is a number in a workbook. */
-  readonly format: string | undefined
+  /** Whether the amount is a number of a workbook, whose decimal mark is known. */
+  readonly isNumber: boolean
+  /** The row with the values that a workbook stores, if it shows other texts. */
+  readonly unformatted?: FileRow | undefined
   /**
    * The row's cells in columns that are not understood or only informative, each with its header. The row is refused if
    * one names another receiver or currency.
@@ -194,7 +191,7 @@ function listOf(sheet: Sheet, options: ReadingOptions, refuse: Refuse): ListFile
   for (const line of below) {
     const row = rowOf(line, table)
     const cells = namesReceiver(row.to, options) ? undefined : remarkCells(line, row, table)
-    if (cells === undefined) rows.push(row)
+    if (cells === undefined) rows.push(withUnformatted(row, line, table))
     else if (cells.length > 0) remarks.push(remarkOf(line.line, cells, refuse))
     if (rows.length > ROWS_MAX || remarks.length > REMARKS_MAX)
       refuse(
@@ -285,10 +282,11 @@ function notesOf(
  * empty array for an unused row of a template, and `undefined` for a payment.
  */
 function remarkCells(line: Line, row: FileRow, table: Table): readonly string[] | undefined {
-  if (line.damage !== undefined || faultOf(line, table) !== undefined) return undefined
-  const cells = shownCells(line)
+  const { fault } = faultyCell(line, table) ?? {}
+  if (line.damage !== undefined || (fault && !FORMAT_FAULTS.has(fault))) return undefined
+  const { cells } = line
   if (isTotalLabel(row.to) || (/^[\d\s/—-]*$/.test(row.to) && cells.some(isTotalLabel)))
-    return totalCells(cells, row, table)
+    return totalCells(line, row, table)
   const first = cells.find((cell) => cell !== '') ?? ''
   if (isUnused(first, row)) return []
   return isNote(plain(first), row) ? cells : undefined
@@ -299,13 +297,13 @@ function remarkCells(line: Line, row: FileRow, table: Table): readonly string[] 
  * and a number in the receiver column is taken as the number of rows.
  */
 function totalCells(
-  cells: readonly string[],
-  row: FileRow,
-  { at }: Table,
+  line: Line,
+  { to, amount, asset }: FileRow,
+  table: Table,
 ): readonly string[] | undefined {
-  const { to, amount, asset, damage } = row
+  const [{ cells }, { at }] = [line, table]
   if (!isAmount(amount)) return cells
-  if (damage !== undefined) return undefined
+  if (splitAmountOf(line, table) ?? strayCellOf(line, table)) return undefined
   return [
     ...cells.filter(isTotalLabel),
     cells[at.get('amount') ?? -1] ?? '',
@@ -316,7 +314,7 @@ function totalCells(
 
 const isUnused = (first: string, { to, amount, asset, reference, serial }: FileRow): boolean =>
   to + reference === '' &&
-  /^[0.,-]*$/.test(amount) &&
+  /^[0.,\s\p{Sc}-]*$/u.test(amount) &&
   /^[\w.-]*$/.test(serial) &&
   [serial, asset, amount].includes(first)
 
@@ -343,7 +341,7 @@ function rowOf(line: Line, table: Table): FileRow {
     details: table.unread
       .map((index) => (roles[index] === 'date' ? '' : (cells[index] ?? '')))
       .filter((cell) => !isDate(cell) || /^\d+$/.test(cell)),
-    format: facts?.[at.get('amount') ?? -1]?.format,
+    isNumber: facts?.[at.get('amount') ?? -1]?.isNumber === true,
     others: cells.flatMap((cell, index) =>
       cell !== '' && (roles[index] === 'unknown' || roles[index] === 'detail')
         ? [[header?.[index] || String(index + 1), cell] as const]
@@ -354,10 +352,24 @@ function rowOf(line: Line, table: Table): FileRow {
   }
 }
 
-function faultOf({ facts }: Line, table: Table): string | undefined {
-  const [role, index = -1] =
-    columnsOf(table).find(([, one]) => facts?.[one]?.fault !== undefined) ?? []
-  return role && `the cell of its ${role} ${facts?.[index]?.fault}`
+function withUnformatted(row: FileRow, { line, cells, facts = [] }: Line, table: Table): FileRow {
+  const amount = table.at.get('amount')
+  if (facts.every(({ shown, stored }, at) => shown === stored || at === amount)) return row
+  const unformatted = rowOf({ line, cells: cells.map((_, at) => facts[at]?.stored ?? '') }, table)
+  return { ...row, legacy: unformatted.legacy, unformatted }
+}
+
+function faultyCell({ facts }: Line, table: Table) {
+  return columnsOf(table).flatMap(([role, at]) => {
+    const cell = facts?.[at]
+    const fault = cell?.faultAs(role)
+    return cell === undefined || fault === undefined ? [] : { role, fault, address: cell.address }
+  })[0]
+}
+
+function faultOf(line: Line, table: Table): string | undefined {
+  const cell = faultyCell(line, table)
+  return cell && `the cell ${cell.address} of its ${cell.role} ${CELL_FAULTS[cell.fault]}`
 }
 
 /**

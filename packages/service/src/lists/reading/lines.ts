@@ -4,16 +4,44 @@
  */
 import { messageOf } from '@bcos-ts/common/internal'
 import { parse } from 'csv-parse/sync'
-import { isHeader, type NamedColumns, type Refuse, TITLES_MAX } from './columns.ts'
+import { type Column, isHeader, type NamedColumns, type Refuse, TITLES_MAX } from './columns.ts'
 
 const DELIMITERS = ['\t', ';', ',', '，', '|']
 
-/** What a workbook knows about a cell besides its text. */
+const OPEN_AND_SAVE = 'open the file in a spreadsheet, recalculate it, and save it'
+/** Why a cell of a workbook cannot be part of a payment. */
+export const CELL_FAULTS = {
+  errorCell: 'shows an error; correct its formula',
+  formulaWithoutResult: `has a formula without a stored result; ${OPEN_AND_SAVE}` as string,
+  outdatedFormula:
+    `has a formula whose result the file marks as outdated; ${OPEN_AND_SAVE}` as string,
+  hiddenColumn: 'is in a hidden column; show or remove that column',
+  mergedCell: 'is merged with the one above; give each row its own value',
+  struckCell: 'is struck through; remove the row, or that format',
+  partlyStruckCell: 'is partly struck through; remove the struck text',
+  ruledCell:
+    'has a conditional format that can strike it through or change its text; remove the rows that are not owed, and then that rule',
+  invisibleValue:
+    'has a value that its format hides; empty the cell, or give it the format General',
+  dateCell:
+    'is a date; give it the format General for an amount or Text for an invoice number, and type it again',
+  unclearFormat:
+    'has a format that computers show differently; give it one such as yyyy-mm-dd or General',
+  roundedCell: 'has lost its digits after the 15th; give it the format Text, and type it again',
+  otherAmountShown:
+    'shows another number than it stores; round it with ROUND, or give it a plain number format with all its decimals',
+} as const
+export type CellFault = keyof typeof CELL_FAULTS
+
+/** What a workbook knows about a cell. */
 export interface CellFacts {
-  /** The number format, if the cell is a number. */
-  readonly format?: string | undefined
-  /** Why the stored text differs from what a person sees in the spreadsheet. */
-  readonly fault?: string | undefined
+  /** Its place, such as `B7`. */
+  readonly address: string
+  readonly shown: string
+  /** Its value without its format. */
+  readonly stored: string
+  readonly isNumber: boolean
+  readonly faultAs: (role: Column | 'invoice') => CellFault | undefined
 }
 
 export interface Line {
@@ -23,7 +51,8 @@ export interface Line {
   readonly damage?: string | undefined
   /** The line of a text file, with its quotes. */
   readonly source?: string | undefined
-  readonly facts?: readonly (CellFacts | undefined)[] | undefined
+  /** The cells of a workbook, with holes for the empty ones. */
+  readonly facts?: readonly CellFacts[] | undefined
 }
 
 /** The non-empty lines of a file. `delimiter` is set only for a text file. */

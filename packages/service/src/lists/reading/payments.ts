@@ -70,6 +70,8 @@ export interface ListedPayment extends Pick<FileRow, 'line' | 'serial' | 'invoic
   readonly details: string | undefined
   /** The cells with free text, as the file has them. */
   readonly texts: RowTexts
+  /** Those cells without the formats of a workbook, if that makes a difference. The row may have been paid with them. */
+  readonly unformattedTexts: (RowTexts & Pick<FileRow, 'invoice'>) | undefined
   /**
    * What a legacy payment for this row can be. It may come from other columns, and must
    * still be recognised.
@@ -209,6 +211,7 @@ function paymentOf(
     cellsDigest: digestOfCells([...row.unreadCells, file.title]),
     details: detailsIn(row),
     texts: { reference: row.reference, serial: row.serial, details: row.details },
+    unformattedTexts: row.unformatted,
     remarks: row.others
       .map(([, cell]) => cell.slice(0, REFERENCE_MAX))
       .join(' and ')
@@ -292,16 +295,7 @@ function checkRow(
       `"${cell}" in the column "${column}" may name another receiver, currency or unit; say what that column is with --columns "ROLE=${column}", where ROLE is receiver, asset or ignore`,
     )
   checkGroup(row, known, refuse)
-  const units = typedUnits(
-    row.amount,
-    asset,
-    `line ${row.line}`,
-    row.format === undefined ? mark : '.',
-  )
-  if (row.format && !isPlainFormat(row.format, asset))
-    refuse(
-      `the format ${row.format} shows the amount in another unit than ${asset.name}; give its cell a plain number format`,
-    )
+  const units = typedUnits(row.amount, asset, `line ${row.line}`, row.isNumber ? '.' : mark)
   return { to, asset, units, reference: referenceOf(row, refuse) }
 }
 
@@ -329,18 +323,6 @@ function contradicts(
   return (
     !/\p{L}{3}|\p{Script=Han}/u.test(withoutUnits(text)) &&
     unitsIn(text).some((unit) => !isSignOf(unit, asset))
-  )
-}
-
-/**
- * Whether a number format shows the amount in the unit of the asset. A format can add another currency, or show thousands or
- * percent. Only its first section, for positive numbers, is checked.
- */
-function isPlainFormat(format: string, asset: Asset): boolean {
-  const [shown = ''] = format.replaceAll(/\[\$([^\]-]{0,9})[^[\]]*\]|[_*]./g, ' $1 ').split(';')
-  if (/%|[0#],+(?![0#?,])|[!\\"]\."?0/.test(shown)) return false
-  return unitsIn(shown.replaceAll(/["\\]/g, '').replaceAll(/[0#]/g, ' ')).every((unit) =>
-    isSignOf(unit, asset),
   )
 }
 

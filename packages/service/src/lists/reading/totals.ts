@@ -53,18 +53,6 @@ export function isTotalLabel(cell: string): boolean {
   return rest !== text && !/\p{L}/u.test(rest.replaceAll(new RegExp(GAP, 'g'), ''))
 }
 
-/**
- * Returns the cells of a total line with numbers rounded to 15 digits, as a spreadsheet shows them. A number with three
- * decimals gets a trailing zero, so that its point is not mistaken for a thousands separator. The amounts of payments
- * are never read this way.
- */
-export const shownCells = ({ cells, facts }: Line): readonly string[] =>
-  cells.map((cell, at) =>
-    facts?.[at]?.format !== undefined && /^\d+\.\d+$/.test(cell)
-      ? `${Number(Number(cell).toPrecision(15))}`.replace(/\.\d{3}$/, '$&0')
-      : cell,
-  )
-
 const isLabels = ({ cells }: Line): boolean =>
   cells.some(isTotalLabel) && !/\d/.test(cells.join(''))
 
@@ -75,7 +63,7 @@ const isLabels = ({ cells }: Line): boolean =>
 export function titleCells(titles: readonly Line[], at: number): readonly string[] {
   const [above, own] = [titles[at - 1], titles[at]]
   if (own === undefined || (isLabels(own) && at + 1 < titles.length)) return []
-  const cells = shownCells(own)
+  const { cells } = own
   if (above === undefined || !isLabels(above)) return cells
   return above.cells
     .flatMap((label, index) => [label, cells[index] ?? ''])
