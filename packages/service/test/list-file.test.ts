@@ -55,7 +55,7 @@ describe('a typed amount', () => {
   })
 })
 
-const read = (content: string | Buffer) => readList('list.csv', Buffer.from(content))
+const read = (content: string | Buffer) => readList(Buffer.from(content))
 
 describe('the file of a list', () => {
   const ROW = {
@@ -98,7 +98,7 @@ describe('the file of a list', () => {
   it('takes a number after an amount as its reference, once the columns are named', () => {
     const content = Buffer.from('to,amount,memo\nbank-b,100,001')
     expect(read(content).rows[0]?.damage).toContain('comma has split it')
-    const [row] = readList('list.csv', content, { columns: 'receiver=A,amount=B' }).rows
+    const [row] = readList(content, { columns: 'receiver=A,amount=B' }).rows
     expect(row).toMatchObject({ amount: '100', reference: '001', damage: undefined })
   })
 
@@ -121,7 +121,7 @@ it.each([
   ['digits', `a,${'1'.repeat(500_000)}b\nto,amount`],
   ['columns', `to,amount${',memo'.repeat(30_000)},reference`],
 ])('reads a list whose first line has very many %s', (_, top) => {
-  const { rows } = readList('list.csv', Buffer.from(`${top}\nbank-b,5`))
+  const { rows } = readList(Buffer.from(`${top}\nbank-b,5`))
   expect(rows).toMatchObject([{ to: 'bank-b', amount: '5' }])
 })
 
@@ -129,7 +129,7 @@ describe('the encoding of a list', () => {
   const listWith = (hex: string): Buffer =>
     Buffer.concat([Buffer.from('bank-b,5,cny,'), Buffer.from(hex, 'hex')])
   const referenceIn = (bytes: Buffer, encoding?: string) =>
-    readList('list.csv', bytes, { encoding }).rows[0]?.reference
+    readList(bytes, { encoding }).rows[0]?.reference
 
   it.each([
     ['gbk', 'b7bfd7e2', '房租'],

@@ -1,8 +1,9 @@
-/** The pages recognise the service's causes by their words, so the service's own reader answers here. */
+/** The service's own reader answers here, so each text is shown with the values that it really gets. */
 import { Buffer } from 'node:buffer'
 import { expect, it } from 'vitest'
 import { type GroupNames, readPayments } from '../../service/src/lists/reading/payments.ts'
-import { listCauseText } from '../src/app/parts/lists/causes.ts'
+import { causeText } from '../src/app/parts/business/cause-text.ts'
+import { notesOf } from '../src/app/parts/lists/causes.ts'
 
 const HEADER = 'receiver,amount,asset,reference\n'
 const USD = { name: 'usd', decimals: 2, isHidden: false }
@@ -15,7 +16,7 @@ const NAMES: GroupNames = {
   assets: async () => [USD],
 }
 
-const inChinese = (text: string): string => listCauseText(text, 'zh') ?? text
+const IN_CHINESE = { language: 'zh' } as Parameters<typeof causeText>[0]
 
 it.each([
   [`${HEADER}nobody,5,usd`, '“nobody”既不是成员'],
@@ -47,10 +48,9 @@ it.each([
   ],
 ])('words the answer about %j in Chinese', async (body, expected) => {
   const content = Buffer.from(body).toString('base64')
-  const { refusals, notes } = await readPayments({ name: 'list.csv', content }, NAMES)
-  expect([...refusals.map(({ message }) => message), ...notes].map(inChinese).join('')).toContain(
-    expected,
-  )
+  const { refusals, layout } = await readPayments({ name: 'list.csv', content }, NAMES)
+  const texts = [...refusals.map((one) => causeText(IN_CHINESE, one)), ...notesOf(layout, 'zh')]
+  expect(texts.join('')).toContain(expected)
 })
 
 it('gets the header of a refused file, whose columns the page then names by number', async () => {

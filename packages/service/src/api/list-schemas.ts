@@ -162,6 +162,11 @@ export const ListCheck: z.ZodType<Api.ListCheck> = named(
         z.object({
           line: z.int32().optional(),
           message: z.string(),
+          reason: z.string().describe('What is wrong, for programs.').optional(),
+          values: z
+            .record(z.string(), z.string())
+            .describe('The values in the message.')
+            .optional(),
           invoice: InvoiceStop.optional(),
         }),
       ),
@@ -169,6 +174,23 @@ export const ListCheck: z.ZodType<Api.ListCheck> = named(
     stop: ListStop.optional(),
     totals,
     notes: list(z.string()).describe('How the file was read.'),
+    layout: named(
+      'ListLayout',
+      'The facts of the notes, for programs.',
+      z.object({
+        read: list(
+          named(
+            'ListColumn',
+            'A column whose header is not the name of its role.',
+            z.object({ header: z.string(), role: z.string() }),
+          ),
+        ),
+        unreadColumns: list(z.string()),
+        unreadLines: list(z.int32()),
+        checkedLines: list(z.int32()).describe('The totals and counts with which the rows agree.'),
+        hasDates: z.boolean(),
+      }),
+    ).optional(),
     header: list(z.string())
       .describe('The cells of the header, or else of the fullest line at the top of the file.')
       .optional(),

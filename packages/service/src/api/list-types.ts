@@ -3,6 +3,7 @@
  * A *batch* is a stored order to pay one version of that file.
  * @module
  */
+import type { Explanation } from '../refusals/reasons.ts'
 import type { Optional, Problem } from './basic-types.ts'
 import type { InvoiceStop } from './invoice-types.ts'
 
@@ -138,15 +139,29 @@ export interface ListCheck extends Optional<{
   list: string
   resumes: string
   header: readonly string[]
+  layout: ListLayout
 }> {
   readonly rows: readonly ListRow[]
-  readonly refusals: readonly (Optional<{ line: number; invoice: InvoiceStop }> & {
-    readonly message: string
-  })[]
+  readonly refusals: readonly ListRefusal[]
   readonly totals: readonly ListTotal[]
   readonly notes: readonly string[]
   readonly needsApproval: boolean
   readonly replacedRows: number
+}
+
+/** A wrong file, row or total. */
+export interface ListRefusal
+  extends Explanation, Optional<{ line: number; invoice: InvoiceStop }> {}
+
+/** How a file was read. `notes` has the same as sentences. */
+export interface ListLayout {
+  /** The columns whose header is not the name of their role. */
+  readonly read: readonly { readonly header: string; readonly role: string }[]
+  readonly unreadColumns: readonly string[]
+  readonly unreadLines: readonly number[]
+  /** The lines with totals or counts, with which the rows agree. */
+  readonly checkedLines: readonly number[]
+  readonly hasDates: boolean
 }
 
 /**

@@ -2,8 +2,10 @@
  * Parses amounts as people type them and as spreadsheets save them. An ambiguous amount is refused, and nothing is rounded.
  * @module
  */
+import { messageOf } from '@bcos-ts/common/internal'
 import { UsageError } from '@bcos-ts/shell/internal/client'
 import type { Asset } from '../api/types.ts'
+import { refuse } from '../errors.ts'
 import { safe } from '../text.ts'
 import { amountText } from './amounts.ts'
 
@@ -69,31 +71,36 @@ export function readingsOf(number: string): readonly string[] {
   })
 }
 
-/**
- * Parses a typed amount into the smallest unit of its asset. Throws `CLI_USAGE` if it is malformed, ambiguous or out of
- * range. `place` names the argument or the line for that error.
- */
+/** As {@link parsedUnits}, for the argument `place` of a command. Throws `CLI_USAGE`. */
 export function typedUnits(typed: string, unit: Unit, place: string, mark?: DecimalMark): bigint {
-  const refuse = (reason: string): never => {
-    throw new UsageError(place, safe(`the amount "${typed.trim()}" ${reason}`))
+  try {
+    return parsedUnits(typed, unit, mark)
+  } catch (error) {
+    throw new UsageError(place, safe(messageOf(error)))
   }
-  const number = numberIn(narrow(typed), unit, refuse)
+}
+
+/** Parses a typed amount into the smallest unit of its asset. Refuses one that is malformed, ambiguous or out of range. */
+export function parsedUnits(typed: string, unit: Unit, mark?: DecimalMark): bigint {
+  const [cell, asset] = [typed.trim(), unit.name]
+  const number = numberIn(cell, unit)
   if (mark === undefined && AMBIGUOUS.test(number))
-    refuse(
-      `is ambiguous; write ${number.replace(/\D/, '')} or ${number.replace(',', '.')}0, or name the decimal mark with --decimal-mark`,
-    )
+    refuse('ambiguousTypedAmount', {
+      cell,
+      whole: number.replace(/\D/, ''),
+      fraction: `${number.replace(',', '.')}0`,
+    })
   const [, whole, , decimals = ''] =
     (mark === undefined ? (['.', ','] as const) : [mark])
       .map((one) => NUMBER_FORMS[one].exec(number))
       .find((found) => found !== null) ?? []
-  if (whole === undefined) return refuse('has misplaced separators; write it as 1250.50')
+  if (whole === undefined) return refuse('misplacedSeparators', { cell })
   const fraction = decimals.replace(/0+$/, '')
   if (fraction.length > unit.decimals)
-    refuse(`has too many decimals; ${unit.name} has ${unit.decimals}`)
+    refuse('manyTypedDecimals', { cell, asset, decimals: unit.decimals })
   const units = BigInt(whole.replaceAll(/\D/g, '') + fraction.padEnd(unit.decimals, '0'))
-  if (units === 0n) refuse('must be above 0')
-  if (units >= (unit.isHidden ? 2n ** 64n : 10n ** 60n))
-    refuse(`is more than ${unit.name} can count`)
+  if (units === 0n) refuse('zeroTypedAmount', { cell })
+  if (units >= (unit.isHidden ? 2n ** 64n : 10n ** 60n)) refuse('hugeTypedAmount', { cell, asset })
   return units
 }
 
@@ -110,19 +117,16 @@ export const requestMoney = (
 })
 
 /** Returns the digits and separators of a typed amount, and refuses a currency sign that does not fit the asset. */
-function numberIn(text: string, unit: Unit, refuse: (reason: string) => never): string {
-  if (/\de[+-]?\d/i.test(text))
-    refuse('has an exponent, so digits may be lost; give its cell a number format with all digits')
+function numberIn(cell: string, unit: Unit): string {
+  const text = narrow(cell)
+  if (/\de[+-]?\d/i.test(text)) refuse('amountWithExponent', { cell })
   const [, before = '', number, after = ''] =
     /^'?\+?([^\d.,]*)([.,]?\d(?:[\d.,' ]*\d)?)(\D*)$/.exec(text) ?? []
-  if (number === undefined) return refuse('is not a number')
+  if (number === undefined) return refuse('amountWithoutNumber', { cell })
   for (const sign of [before.trim(), after.trim()]) {
     if (sign === '' || isSignOf(sign, unit)) continue
-    refuse(
-      /[-−–()]/.test(sign)
-        ? 'is negative'
-        : `has "${sign}", which does not stand for ${unit.name}; write only the number`,
-    )
+    if (/[-−–()]/.test(sign)) refuse('negativeTypedAmount', { cell })
+    refuse('otherCurrencySign', { cell, sign, asset: unit.name })
   }
   return number
 }

@@ -110,7 +110,8 @@ export async function checkList(
     refusals: stop === undefined ? plan.refusals : [],
     stop,
     totals,
-    notes: reading.notes,
+    notes: notesOf(reading.layout),
+    layout: reading.layout,
     header: reading.header,
     needsApproval:
       resumed === undefined ? allowed === undefined : resumed.state === 'awaitingApproval',
@@ -120,15 +121,31 @@ export async function checkList(
 }
 
 /** Builds the dry-run result for a payment list with invalid rows. Such a file is not compared with earlier payments. */
-export const refusedCheck = ({ payments, refusals, notes, header }: Reading): ListCheck => ({
+export const refusedCheck = ({ payments, refusals, layout, header }: Reading): ListCheck => ({
   rows: payments.map(shownRow),
   refusals,
   totals: [],
-  notes,
+  notes: notesOf(layout),
+  layout,
   header,
   needsApproval: false,
   replacedRows: 0,
 })
+
+function notesOf(layout: ListCheck['layout']): readonly string[] {
+  if (layout === undefined) return []
+  const read = layout.read.map(({ header, role }) => `"${header}" as ${role}`)
+  const unread = [
+    ...layout.unreadColumns.map((name) => `"${name}"`),
+    ...layout.unreadLines.map((line) => `line ${line}`),
+  ]
+  return [
+    read.length > 0 && `Read ${read.join(', ')}.`,
+    unread.length > 0 && `Not part of a payment: ${unread.join(', ')}.`,
+    layout.hasDates && 'All rows are paid now, whatever their dates are.',
+    ...layout.checkedLines.map((line) => `The rows agree with line ${line}.`),
+  ].filter((note) => note !== false)
+}
 
 const paidInvoices = (rows: readonly StoredRow[]): readonly string[] =>
   rows.flatMap(({ line, receivable, isInstalment }) => {

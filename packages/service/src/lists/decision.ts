@@ -7,7 +7,7 @@
  * @module
  */
 import type { ListStop } from '../api/list-types.ts'
-import { fail } from '../errors.ts'
+import { refuse } from '../errors.ts'
 import { MAIN } from '../host.ts'
 import { type BatchRecord, isUnfinished } from './batch-store.ts'
 import { compare, type Comparison, likeliest } from './comparison.ts'
@@ -53,18 +53,13 @@ export async function decide(history: History): Promise<Decision> {
   return { list: own, stop: await rejectionOfNew(history, own, begun) }
 }
 
-const refuse = (reason: string): never => fail('SERVICE_INVALID_REQUEST', `--continue: ${reason}`)
-
 async function namedList(history: History): Promise<ListName> {
   const { own, continued, account = MAIN } = history.file
   const id = continued?.slice(0, ID_LENGTH) ?? own.id
   if (id === own.id) return own
-  const list =
-    (await history.find(id)) ??
-    refuse('there is no such list; without this option, the command names the choices')
-  if (list.account !== account) refuse(`that list needs --account ${list.account}`)
-  if (own.batch !== '' && own.batch !== list.batch)
-    refuse('that list is not the one of --batch; remove one of the two options')
+  const list = (await history.find(id)) ?? refuse('noListToContinue')
+  if (list.account !== account) refuse('listOfOtherAccount', { account: list.account })
+  if (own.batch !== '' && own.batch !== list.batch) refuse('listOfOtherName')
   return list
 }
 

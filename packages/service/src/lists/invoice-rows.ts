@@ -4,20 +4,19 @@
  * @module
  */
 import { isBcosError } from '@bcos-ts/common'
-import type { ListCheck, ListRow } from '../api/list-types.ts'
+import type { ListRefusal, ListRow } from '../api/list-types.ts'
 import type { Terms } from '../api/types.ts'
 import type { ActionScope, InvoicePayment } from '../business/action.ts'
 import { problemOf } from '../errors.ts'
 import { checkPayment } from '../invoices/check.ts'
 import { foldedNumber } from '../invoices/numbers.ts'
-import { choiceText } from '../invoices/stops.ts'
 import { Slices } from '../operations/slices.ts'
 import type { RowOrder } from './batch-store.ts'
 import { isStableSerial } from './keys.ts'
 import type { Row } from './listed-file.ts'
 
 export type Meaning =
-  | { readonly refusal: Omit<ListCheck['refusals'][number], 'line'> }
+  | { readonly refusal: Omit<ListRefusal, 'line'> }
   | (Pick<RowOrder, 'kind' | 'request'> &
       Pick<ListRow, 'receivable' | 'invoiceNumber' | 'owner' | 'keepsInvoiceOpen' | 'isInstalment'>)
 
@@ -82,13 +81,13 @@ async function checkRow(
     return { meaning: meaningOf(row, terms), terms }
   } catch (error) {
     if (!isBcosError(error, 'SERVICE_REFUSED')) throw error
-    const { message, invoice: stop } = problemOf(error)
+    const { message, reason, values, invoice: stop } = problemOf(error)
     if (mayInsist && stop?.choice === 'keepsInvoiceOpen') return checkRow(scope, row, false, true)
     // A payment list has no option that allows overpaying an invoice, because it would apply to every row. So advise the
     // user to make this row a single payment instead.
-    const single = `remove the row, make it a single payment, and ${choiceText('allowsOverpayment')}`
-    const text = message.replace(choiceText('allowsOverpayment'), single)
-    return { meaning: { refusal: { message: text, invoice: stop } } }
+    const advice =
+      stop?.choice === 'allowsOverpayment' ? ' to a single payment, and remove the row' : ''
+    return { meaning: { refusal: { message: message + advice, reason, values, invoice: stop } } }
   }
 }
 

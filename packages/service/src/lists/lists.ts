@@ -11,7 +11,7 @@ import type { Page } from '../api/types.ts'
 import type { ActionScope, InvoicePayment } from '../business/action.ts'
 import { assertAuditorIsAccepted } from '../business/money.ts'
 import { digestOf } from '../digest.ts'
-import { fail, problemOf, ServiceError } from '../errors.ts'
+import { problemOf, refusal, refuse } from '../errors.ts'
 import type { Actor } from '../host.ts'
 import { MAIN } from '../host.ts'
 import { assertMayDecide } from '../operations/decisions.ts'
@@ -30,7 +30,7 @@ import {
 } from './batch-store.ts'
 import { Batch, type BatchParts } from './batch.ts'
 import { type Checked, checkList, refusedCheck } from './check.ts'
-import { inspect, PAY_AGAIN } from './inspection.ts'
+import { inspect } from './inspection.ts'
 import { batchWithSameRows, consentOf, newBatch, renumberedRows } from './new-batch.ts'
 import { resultOf } from './plan.ts'
 import { ListReader } from './reading/reader.ts'
@@ -86,14 +86,10 @@ export class Lists {
     for (const record of await this.#batches.unfinished())
       resumed.push(new Batch(this.#batchParts, record, await this.#batches.rows(record.id)))
     if (this.#isStopped) return
-    const message = `the journal was copied or restored, so this batch may have been paid or cancelled since. ${PAY_AGAIN}`
     for (const batch of resumed) this.#unfinished.set(batch.record.id, batch)
     for (const batch of resumed) {
       if (batch.record.journal !== this.#parts.store.journalId)
-        batch.end({
-          state: 'stopped',
-          problem: problemOf(new ServiceError('SERVICE_REFUSED', message)),
-        })
+        batch.end({ state: 'stopped', problem: problemOf(refusal('batchOfOtherJournal')) })
       batch.start()
     }
   }
@@ -128,11 +124,7 @@ export class Lists {
     )
     const earlierAnswer = (): string | undefined => {
       const [batchId, known = requestDigest] = this.#batches.answerTo(id) ?? []
-      if (known !== requestDigest)
-        fail(
-          'SERVICE_KEY_REUSED',
-          'this idempotency key belongs to another file, or to other options',
-        )
+      if (known !== requestDigest) refuse('keyOfOtherList')
       return batchId
     }
     const answer =
@@ -203,8 +195,7 @@ export class Lists {
   }
 
   async rows(id: string, limit: number, cursor = '0'): Promise<Page<ListRow>> {
-    if (!/^\d{1,9}$/.test(cursor))
-      fail('SERVICE_INVALID_REQUEST', 'cursor: it is not from this list')
+    if (!/^\d{1,9}$/.test(cursor)) refuse('cursorOfOtherList')
     const first = Number(cursor)
     const count = this.#get(id).rows
     const stored = await this.#batches.rows(id, first, limit)
@@ -230,9 +221,8 @@ export class Lists {
   ): Promise<T | ListCheck> {
     const account = foldedName(upload.account ?? MAIN)
     const request = { ...upload, account: account === MAIN ? undefined : account }
-    if (upload.batch?.trim() === '') fail('SERVICE_INVALID_REQUEST', 'batch: the name is empty')
-    if (upload.repeatsRows === true && upload.batch === undefined)
-      fail('SERVICE_INVALID_REQUEST', 'repeatsRows: it needs the name of the new list in batch')
+    if (upload.batch?.trim() === '') refuse('emptyBatchName')
+    if (upload.repeatsRows === true && upload.batch === undefined) refuse('repeatWithoutName')
     const reading = await this.#reader.read(request)
     if (reading.refusals.length > 0) return refusedCheck(reading)
     return this.#accounts.run(account, 1, async () => {
@@ -254,13 +244,9 @@ export class Lists {
   #store(checked: Checked, digest: string | undefined, actor: Actor): string {
     const { check, replaced, batchId: id } = checked
     const { store, operations } = this.#parts
-    if (this.#isStopped) fail('SERVICE_UNAVAILABLE', 'the service has stopped')
+    if (this.#isStopped) refuse('listsStopped')
     if (check.digest === undefined) refuseList(check)
-    if ((digest ?? check.digest) !== check.digest)
-      fail(
-        'SERVICE_REFUSED',
-        'nothing was paid, because the file would now pay something else than its check has shown; check it again',
-      )
+    if ((digest ?? check.digest) !== check.digest) refuse('changedSinceCheck')
     assert(check.stop === undefined, 'a rejected file is not paid')
     const known = batchWithSameRows(checked)
     if (known !== undefined) return known.id
@@ -294,10 +280,7 @@ export class Lists {
       (batch) => batch.record.requestedBy === name && !replaced.includes(batch),
     )
     if (own.reduce((sum, { rows }) => sum + rows.length, count) > UNFINISHED_ROWS_MAX)
-      fail(
-        'SERVICE_BUSY',
-        `the unfinished lists of one caller can have ${UNFINISHED_ROWS_MAX.toLocaleString('en')} rows`,
-      )
+      refuse('manyUnfinishedRows', { max: UNFINISHED_ROWS_MAX.toLocaleString('en') })
   }
 
   #unfinishedOf(account: string): readonly Batch[] {
@@ -305,7 +288,7 @@ export class Lists {
   }
 
   #get(id: string): BatchRecord {
-    return this.#batches.get(id) ?? fail('SERVICE_NOT_FOUND', 'the group has no such batch')
+    return this.#batches.get(id) ?? refuse('noSuchBatch')
   }
 
   #shown(record: BatchRecord): ListBatch {

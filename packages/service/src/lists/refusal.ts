@@ -12,8 +12,9 @@ import type {
   ListStop,
 } from '../api/list-types.ts'
 import { moneyText } from '../business/amounts.ts'
-import { fail } from '../errors.ts'
+import { refuse, ServiceError } from '../errors.ts'
 import { MAIN } from '../host.ts'
+import { explain, type Explanation } from '../refusals/reasons.ts'
 import { counted } from '../text.ts'
 
 export const SHOWN_MAX = 20
@@ -90,7 +91,7 @@ const CAUSES: Readonly<Record<ListStop['reason'], string>> = {
 export interface Refusal {
   /** The explanation for the user: one sentence for each offending row of the payment list, and one for each way to proceed. */
   readonly lines: readonly string[]
-  readonly summary: string
+  readonly summary: Explanation
   /** Whether the payment list is refused because of its file or options. False if the cause is a low balance. */
   readonly isAboutFile: boolean
 }
@@ -106,7 +107,7 @@ export function refusalIn({ refusals, stop, totals, rows }: ListCheck): Refusal 
     if (more > 0) doubts.push(`The same holds for ${counted(more, 'further row')}.`)
     return {
       lines: [...doubts, ...choicesOf(stop)],
-      summary: `nothing was paid, because ${CAUSES[stop.reason]}`,
+      summary: explain('doubtfulList', { cause: CAUSES[stop.reason] }),
       isAboutFile: true,
     }
   }
@@ -115,19 +116,19 @@ export function refusalIn({ refusals, stop, totals, rows }: ListCheck): Refusal 
     const short = totals.filter(({ funding }) => funding === 'short').map(({ asset }) => asset)
     return {
       lines: [],
-      summary: `nothing was paid, because the balance of ${short.join(' and ')} is too low`,
+      summary: explain('unfundedList', { asset: short.join(' and ') }),
       isAboutFile: false,
     }
   }
   if (refusals.length === 1 && first.line === undefined && rows.length === 0)
-    return { lines: [], summary: first.message, isAboutFile: true }
+    return { lines: [], summary: first, isAboutFile: true }
   const lines = refusals
     .slice(0, SHOWN_MAX)
     .map(({ line, message }) => (line === undefined ? message : `line ${line}: ${message}`))
   const shown = refusals.length > SHOWN_MAX ? ` (the first ${SHOWN_MAX} are shown)` : ''
   return {
     lines,
-    summary: `nothing was paid; correct ${counted(refusals.length, 'row')}${shown}`,
+    summary: explain('refusedRows', { rows: counted(refusals.length, 'row'), shown }),
     isAboutFile: true,
   }
 }
@@ -138,9 +139,9 @@ export function refusalIn({ refusals, stop, totals, rows }: ListCheck): Refusal 
  */
 export function refuseList(check: ListCheck): never {
   const { lines, summary } = refusalIn(check)
-  return fail(
+  throw new ServiceError(
     check.refusals.length > 0 ? 'SERVICE_INVALID_REQUEST' : 'SERVICE_REFUSED',
-    [summary, ...lines].join('\n'),
+    { ...summary, message: [summary.message, ...lines].join('\n') },
   )
 }
 
@@ -152,8 +153,9 @@ export function unlessIncomplete(batch: ListBatch): ListBatch {
   const { id, outcome, counts, problem } = batch
   if (outcome !== 'incomplete') return batch
   const cause = problem === undefined ? 'listBatchRows has the causes' : problem.message
-  return fail(
-    'SERVICE_REFUSED',
-    `the batch ${id} has not paid ${counted(counts.noEffect + counts.cancelled, 'row')}; ${cause}`,
-  )
+  return refuse('incompleteBatch', {
+    batch: id,
+    rows: counted(counts.noEffect + counts.cancelled, 'row'),
+    cause,
+  })
 }

@@ -9,7 +9,7 @@ import { listBalances } from '../business/balances.ts'
 import { auditorOf } from '../business/money.ts'
 import type { KnownAsset } from '../business/names.ts'
 import { partyText } from '../business/party-text.ts'
-import { fail } from '../errors.ts'
+import { fail, refuse } from '../errors.ts'
 import { MAIN } from '../host.ts'
 import type { ListedFile } from './listed-file.ts'
 
@@ -81,8 +81,7 @@ export async function balanceOf(
   assetId: string,
 ): Promise<bigint> {
   const found = (await listBalances(scope, assetId)).items.find((one) => one.account === account)
-  if (found === undefined && account !== MAIN)
-    fail('SERVICE_NOT_FOUND', `the service has no account "${account}"`)
+  if (found === undefined && account !== MAIN) refuse('noListAccount', { account })
   if (found?.problem !== undefined) fail('SERVICE_REFUSED', found.problem)
   return unitsOf(found?.amount ?? '0', asset)
 }

@@ -22,6 +22,12 @@ type ValueName<TReason extends Reason> = NamesIn<Refusals[TReason][1]>
 export type ValuesOf<TReason extends Reason> = [ValueName<TReason>] extends [never]
   ? []
   : [values: Readonly<Record<ValueName<TReason>, string | number | bigint | undefined>>]
+/** The reasons whose messages have exactly these values. */
+export type ReasonWith<TName> = {
+  [TReason in Reason]: [TName, ValueName<TReason>] extends [ValueName<TReason>, TName]
+    ? TReason
+    : never
+}[Reason]
 
 export const REFUSALS: Readonly<Record<Reason, readonly [ServiceErrorCode, string]>> = {
   ...INVOICE_REFUSALS,

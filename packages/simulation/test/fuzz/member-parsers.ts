@@ -50,8 +50,7 @@ export const MEMBER_PARSERS: readonly Parser[] = [
     samples: LISTS,
     // An input can have 30,000 rows, and only the command of its own user reads it.
     slowMs: 2500,
-    read: (bytes) =>
-      readList('list.csv', bytes).rows.map((row) => typedUnits(row.amount, CNY, 'amount')),
+    read: (bytes) => readList(bytes).rows.map((row) => typedUnits(row.amount, CNY, 'amount')),
   },
   {
     name: 'payment list in GBK',
@@ -59,7 +58,7 @@ export const MEMBER_PARSERS: readonly Parser[] = [
     // 成员,金额
     samples: [concatBytes(fromHex('b3c9d4b12cbdf0b6ee'), utf8('\nbank-b,5\n'))],
     slowMs: 2500,
-    read: (bytes) => readList('list.csv', bytes, { encoding: 'gbk' }),
+    read: (bytes) => readList(bytes, { encoding: 'gbk' }),
   },
   {
     name: 'typed amount',

@@ -6,7 +6,7 @@
 import { Buffer } from 'node:buffer'
 import { randomUUID } from 'node:crypto'
 import { basename } from 'node:path'
-import { isBcosError, messageOf } from '@bcos-ts/common/internal'
+import { BcosError } from '@bcos-ts/common/internal'
 import { askYesNo, EXIT_FAILURE, isTty, UsageError } from '@bcos-ts/shell/internal/client'
 import type { ListBatch, ListCheck, ListRequest, ListRow } from '../../api/list-types.ts'
 import { fail, problemOf } from '../../errors.ts'
@@ -122,18 +122,17 @@ async function resultsOf(
 }
 
 function explain(error: unknown): never {
-  const [, option, reason] = /^(--continue): (.*)/s.exec(messageOf(error)) ?? []
-  throw isBcosError(error, 'SERVICE_INVALID_REQUEST') && option
-    ? new UsageError(option, safe(reason ?? ''))
-    : error
+  const { reason = '', message } = problemOf(error)
+  if (!['noListToContinue', 'listOfOtherAccount', 'listOfOtherName'].includes(reason)) throw error
+  throw new BcosError('CLI_USAGE', safe(message), { details: {} })
 }
 
 async function refuse(context: MemberContext, file: string, check: ListCheck): Promise<never> {
   const { lines, summary, isAboutFile } = refusalIn(check)
   for (const line of lines) context.terminal.say(safe(line))
   await sayUnfinished(context, file, check)
-  if (isAboutFile) throw new UsageError(file, safe(summary))
-  return fail('SERVICE_REFUSED', safe(summary))
+  if (isAboutFile) throw new UsageError(file, safe(summary.message))
+  return fail('SERVICE_REFUSED', safe(summary.message))
 }
 
 /**

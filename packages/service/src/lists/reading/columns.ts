@@ -2,8 +2,7 @@
  * Finds the header line of a payment list, and what each column means.
  * @module
  */
-import { UsageError } from '@bcos-ts/shell/internal/client'
-import { safe } from '../../text.ts'
+import { refuse } from '../../errors.ts'
 import { LEGACY_REFERENCE_HEADERS, type LegacyColumns, legacyColumnsOf } from '../legacy/reading.ts'
 import { deniesDebt, isDecisive } from './unread-columns.ts'
 import { anyOf, isDate, plain, unitsIn, withoutUnits } from './words.ts'
@@ -18,12 +17,8 @@ export type Column = (typeof COLUMNS)[number]
  * checked: they must not name another receiver or currency.
  */
 type Role = Column | 'date' | 'ignore' | 'detail' | 'unknown'
-export type Refuse = (reason: string) => never
 type NamedRole = Column | 'invoice' | 'ignore'
 export type NamedColumns = readonly (readonly [role: NamedRole, column: string])[]
-
-export const NAME_THEM =
-  'name the columns by header or letter, as in --columns "receiver=B,amount=D"'
 
 const whole = (...patterns: readonly RegExp[]): RegExp => new RegExp(`^${anyOf(...patterns)}$`)
 
@@ -149,17 +144,13 @@ function rankOf(header: string): number {
 
 export const roleOf = (header: string): Role => HEADERS[rankOf(header)]?.[0] ?? 'unknown'
 
-/** Parses the value of `--columns`, such as `receiver=B,amount=D`. Throws `CLI_USAGE` if a part has no known role. */
+/** Parses the value of `--columns`, such as `receiver=B,amount=D`. Refuses a part without a known role. */
 export function namedColumns(option: string | undefined): NamedColumns {
   const roles = [...COLUMNS, 'invoice', 'ignore'] as const
   return (option?.split(/[,，](?=\s*\w+\s*=)/) ?? []).map((part) => {
     const [, name, column = ''] = /^\s*(\w+)\s*=(.+)$/s.exec(part) ?? []
     const role = roles.find((one) => one === name?.toLowerCase())
-    if (role === undefined)
-      throw new UsageError(
-        '--columns',
-        safe(`"${part}" must be ROLE=COLUMN, with one of the roles ${roles.join(', ')}`),
-      )
+    if (role === undefined) refuse('malformedColumns', { part, roles: roles.join(', ') })
     return [role, column.trim()]
   })
 }
@@ -202,46 +193,37 @@ export interface Layout {
   readonly invoice: number
 }
 
-function indexOf(column: string, header: readonly string[], refuse: Refuse): number {
+function indexOf(column: string, header: readonly string[]): number {
   const [at, second] = indexesOf(column, header)
-  if (at === undefined || at >= header.length)
-    return refuse(`it has no column "${column}"; ${NAME_THEM}`)
-  if (second !== undefined) refuse(`it has two columns "${column}"; name one by its letter`)
+  if (at === undefined || at >= header.length) return refuse('missingColumn', { column })
+  if (second !== undefined) refuse('twinColumns', { column })
   return at
 }
 
-function invoiceColumnOf(
-  header: readonly string[],
-  named: NamedColumns,
-  refuse: Refuse,
-): Pick<Layout, 'invoice'> {
+function invoiceColumnOf(header: readonly string[], named: NamedColumns): Pick<Layout, 'invoice'> {
   const [, column] = named.find(([role]) => role === 'invoice') ?? []
-  if (column !== undefined) return { invoice: indexOf(column, header, refuse) }
-  const chosen = chosenRoles(header, named, refuse)
+  if (column !== undefined) return { invoice: indexOf(column, header) }
+  const chosen = chosenRoles(header, named)
   const find = (form: RegExp): number =>
     header.findIndex((name, at) => !chosen.has(at) && form.test(lettersOf(splitHeader(name)[0])))
   const invoice = find(INVOICE)
   return { invoice: invoice < 0 ? find(INVOICE_NUMBER) : invoice }
 }
 
-function chosenRoles(
-  header: readonly string[],
-  named: NamedColumns,
-  refuse: Refuse,
-): Map<number, Role> {
+function chosenRoles(header: readonly string[], named: NamedColumns): Map<number, Role> {
   const chosen = new Map<number, Role>()
   for (const [role, column] of named) {
     if (role === 'invoice') continue
-    const at = indexOf(column, header, refuse)
+    const at = indexOf(column, header)
     if (chosen.has(at) || (role !== 'ignore' && [...chosen.values()].includes(role)))
-      refuse(`--columns has "${column}" or ${role} twice`)
+      refuse('columnNamedTwice', { column, role })
     chosen.set(at, role)
   }
   return chosen
 }
 
-function rolesOf(header: readonly string[], named: NamedColumns, refuse: Refuse): Role[] {
-  const chosen = chosenRoles(header, named, refuse)
+function rolesOf(header: readonly string[], named: NamedColumns): Role[] {
+  const chosen = chosenRoles(header, named)
   const known = new Map(Array.from(new Set(header), (name) => [name, rankOf(name)]))
   const ranks = header.map((name) => known.get(name) ?? -1)
   for (const [rank, [role]] of HEADERS.entries()) {
@@ -249,9 +231,7 @@ function rolesOf(header: readonly string[], named: NamedColumns, refuse: Refuse)
     const isSingle = COLUMNS.some((one) => one === role)
     const isFree = isSingle && ![...chosen.values()].includes(role)
     if (isFree && found.length > 1 && (role === 'receiver' || role === 'amount'))
-      refuse(
-        `the columns ${found.map((at) => header[at]).join(' and ')} mean the same; ${NAME_THEM}`,
-      )
+      refuse('synonymousColumns', { columns: found.map((at) => header[at]).join(' and ') })
     for (const at of found) chosen.set(at, isSingle ? spareRole(role, header[at]) : role)
     if (isFree && found[0] !== undefined) chosen.set(found[0], role)
   }
@@ -277,29 +257,28 @@ export function layoutOf(
   header: readonly string[] | undefined,
   rows: readonly (readonly string[])[],
   named: NamedColumns,
-  refuse: Refuse,
 ): Layout {
   const hasName = (role: Role): boolean => named.some(([one]) => one === role)
   const isNamed = hasName('receiver') && hasName('amount')
   const names = header ?? (isNamed ? (rows[0] ?? []).map(() => '') : COLUMNS.slice(0, 4))
-  const roles = rolesOf(names, named, refuse)
-  if (!roles.includes('receiver') || !roles.includes('amount'))
-    refuse(`its header lacks the receiver or the amount; ${NAME_THEM}`)
+  const roles = rolesOf(names, named)
+  if (!roles.includes('receiver') || !roles.includes('amount')) refuse('incompleteHeader')
   const amountAt = roles.indexOf('amount')
   const amount = names[amountAt] ?? ''
   if (!hasName('amount') && rows.some((row) => mayBeValueDate(amount, row[amountAt])))
-    refuse(`the column "${amount}" may hold dates; ${NAME_THEM}`)
-  const chosen = chosenRoles(names, named, refuse)
-  const invoices = invoiceColumnOf(names, named, refuse)
+    refuse('dateColumn', { column: amount })
+  const chosen = chosenRoles(names, named)
+  const invoices = invoiceColumnOf(names, named)
   if (roles[invoices.invoice] === 'unknown') roles[invoices.invoice] = 'detail'
   const suspect = names.filter(
     (name, at) =>
       header !== undefined && !chosen.has(at) && mayChangeDebt(name, rows, at, { roles, isNamed }),
   )
   if (suspect.length > 0)
-    refuse(
-      `the column "${suspect.join('" or "')}" is not understood, and could change what is paid; remove the rows that are not owed, and then name the columns, as in --columns "receiver=${names[roles.indexOf('receiver')]},amount=COLUMN". For a column that changes nothing, add ignore=COLUMN`,
-    )
+    refuse('suspectColumns', {
+      columns: suspect.map((one) => JSON.stringify(one)).join(' or '),
+      receiver: names[roles.indexOf('receiver')],
+    })
   // The header of a column without any cells can be a note on the unit of the amounts, such as "in thousands".
   const notes = names.filter((_, at) => roles[at] === 'unknown' && rows.every((row) => !row[at]))
   const headers = (header ?? COLUMNS).map((name) => lettersOf(splitHeader(name)[0]))

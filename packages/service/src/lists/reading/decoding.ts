@@ -4,27 +4,25 @@
  */
 import { isUtf8 } from 'node:buffer'
 import { getBOMEncoding, normalizeEncoding, TextDecoder } from '@exodus/bytes/encoding.js'
-import type { Refuse } from './columns.ts'
+import { refuse } from '../../errors.ts'
 
 /** The standard name of an encoding, by default of UTF-8. Refuses an unknown label. */
-export function encodingNamed(label: string | undefined, refuse: Refuse): string {
+export function encodingNamed(label: string | undefined): string {
   const encoding = normalizeEncoding(label ?? 'utf-8') ?? 'replacement'
   if (encoding !== 'replacement') return encoding
-  return refuse(`--encoding "${label}" is not known; write a name such as gbk, big5 or euc-kr`)
+  return refuse('unknownEncoding', { label })
 }
 
 /** A byte-order mark decides, and otherwise `named`. */
-export function listText(bytes: Uint8Array, named: string, refuse: Refuse): string {
+export function listText(bytes: Uint8Array, named: string): string {
   const encoding = getBOMEncoding(bytes) ?? named
   const name = encoding.toUpperCase()
   if (!encoding.startsWith('utf-') && showsUtf8(bytes, encoding))
-    refuse(`it is valid UTF-8, which ${name} would garble; remove --encoding`)
+    refuse('needlessEncoding', { encoding: name })
   try {
     return new TextDecoder(encoding, { fatal: true }).decode(bytes)
   } catch {
-    return refuse(
-      `it is not ${name} text; save it as "CSV UTF-8" or as an .xlsx workbook without a password, or name its encoding, such as --encoding gbk or --encoding utf-16le`,
-    )
+    return refuse('undecodableFile', { encoding: name })
   }
 }
 

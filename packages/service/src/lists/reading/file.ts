@@ -2,9 +2,10 @@
  * Finds the payments, the title lines and the totals in the file of a payment list.
  * @module
  */
-import { UsageError } from '@bcos-ts/shell/internal/client'
+import type { ListLayout } from '../../api/list-types.ts'
 import type { DecimalMark } from '../../business/typed-amount.ts'
-import { counted, safe } from '../../text.ts'
+import { refuse } from '../../errors.ts'
+import { explain, type Explanation } from '../../refusals/reasons.ts'
 import { type LegacyCells, legacyCellsOf } from '../legacy/reading.ts'
 import {
   type Column,
@@ -13,15 +14,13 @@ import {
   isHeader,
   type Layout,
   layoutOf,
-  NAME_THEM,
   type NamedColumns,
   namedColumns,
-  type Refuse,
   TITLES_MAX,
 } from './columns.ts'
 import { encodingNamed, listText } from './decoding.ts'
-import { CELL_FAULTS, type Line, type Sheet, textSheet } from './lines.ts'
-import { isCheck, isTotalLabel, type Remark, remarkOf, skipAdvice, titleCells } from './totals.ts'
+import { type Line, type Sheet, textSheet } from './lines.ts'
+import { isCheck, isTotalLabel, type Remark, remarkOf, titleCells } from './totals.ts'
 import { isAmount, isDate, plain, TOTAL, unitsIn } from './words.ts'
 
 const ROWS_MAX = 20_000
@@ -50,7 +49,7 @@ export interface ReadingOptions {
 /** The cells of one payment row. `damage`, if set, says why they cannot be trusted. */
 export interface FileRow extends Readonly<Record<Exclude<Column, 'receiver'> | 'to', string>> {
   readonly line: number
-  readonly damage: string | undefined
+  readonly damage: Explanation | undefined
   readonly invoice: string
   /** The cells of this row under the legacy headers. */
   readonly legacy: LegacyCells
@@ -79,8 +78,7 @@ export interface ListFile {
   readonly remarks: readonly Remark[]
   /** The words above the header, which often name the month. */
   readonly title: string
-  /** Sentences that tell the user how the file was read. */
-  readonly notes: readonly string[]
+  readonly layout: ListLayout
 }
 
 interface Table extends Layout {
@@ -90,40 +88,26 @@ interface Table extends Layout {
   readonly hasDecimalPoint: boolean
 }
 
-const refusalOf =
-  (file: string): Refuse =>
-  (reason) => {
-    throw new UsageError(file, safe(reason))
-  }
-
-/** Parses a payment list from an `.xlsx` workbook or a text file. Throws `CLI_USAGE` if the file cannot be understood. */
-export async function openList(
-  file: string,
-  bytes: Uint8Array,
-  options: ReadingOptions,
-): Promise<ListFile> {
-  const refuse = refusalOf(file)
-  if (![0x50, 0x4b, 3, 4].every((byte, at) => bytes[at] === byte))
-    return readList(file, bytes, options)
+/** Parses a payment list from an `.xlsx` workbook or a text file. Refuses a file that is not understood. */
+export async function openList(bytes: Uint8Array, options: ReadingOptions): Promise<ListFile> {
+  if (![0x50, 0x4b, 3, 4].every((byte, at) => bytes[at] === byte)) return readList(bytes, options)
   // A workbook states its own encoding, but a mistyped option is refused for every file.
-  encodingNamed(options.encoding, refuse)
+  encodingNamed(options.encoding)
   const { workbookSheet } = await import('./workbook.ts')
-  return listOf(await workbookSheet(bytes, options.sheet, refuse), options, refuse)
+  return listOf(await workbookSheet(bytes, options.sheet), options)
 }
 
-/** Parses a payment list from a text file such as CSV. Throws `CLI_USAGE` if the file cannot be understood. */
-export function readList(file: string, bytes: Uint8Array, options: ReadingOptions = {}): ListFile {
-  const refuse = refusalOf(file)
-  if (options.sheet !== undefined) refuse('it is no .xlsx workbook, so remove --sheet')
-  const text = listText(bytes, encodingNamed(options.encoding, refuse), refuse)
-  return listOf(textSheet(text, namedColumns(options.columns), refuse), options, refuse)
+/** Parses a payment list from a text file such as CSV. Refuses a file that is not understood. */
+export function readList(bytes: Uint8Array, options: ReadingOptions = {}): ListFile {
+  if (options.sheet !== undefined) refuse('needlessSheet')
+  const text = listText(bytes, encodingNamed(options.encoding))
+  return listOf(textSheet(text, namedColumns(options.columns)), options)
 }
 
 function withoutSkipped(lines: readonly Line[], option: string | undefined): readonly Line[] {
   const ranges = (option?.split(',') ?? []).map((part) => {
     const [, first, last = first] = /^ *(\d+)(?:-(\d+))? *$/.exec(part) ?? []
-    if (first === undefined || Number(last) < Number(first))
-      throw new UsageError('--skip-lines', 'write numbers of lines, such as 2,40-42')
+    if (first === undefined || Number(last) < Number(first)) refuse('malformedSkippedLines')
     return [Number(first), Number(last)] as const
   })
   return lines.filter(({ line }) => !ranges.some(([first, last]) => line >= first && line <= last))
@@ -137,7 +121,6 @@ function findHeader(
   lines: readonly Line[],
   named: NamedColumns,
   { isReceiver, onHeader }: ReadingOptions,
-  refuse: Refuse,
 ): number {
   const top = lines.slice(0, TITLES_MAX).map(({ cells }) => cells)
   const known = top.findIndex((cells) => isHeader(cells, named))
@@ -153,17 +136,15 @@ function findHeader(
   }
   const [[to = '', amount = ''] = []] = top
   if (/\p{Nd}/u.test(amount) || hasReceiver([to])) return -1
-  return refuse(
-    `no header with a receiver and an amount was found in the first ${TITLES_MAX} lines; ${NAME_THEM}`,
-  )
+  return refuse('noHeader', { max: TITLES_MAX })
 }
 
-function listOf(sheet: Sheet, options: ReadingOptions, refuse: Refuse): ListFile {
+function listOf(sheet: Sheet, options: ReadingOptions): ListFile {
   const [lines, named] = [
     withoutSkipped(sheet.lines, options.skipLines).filter((line) => !isPageNumber(line, options)),
     namedColumns(options.columns),
   ]
-  const start = findHeader(lines, named, options, refuse)
+  const start = findHeader(lines, named, options)
   const [titles, header, body] = [
     lines.slice(0, Math.max(start, 0)),
     lines[start]?.cells,
@@ -178,34 +159,34 @@ function listOf(sheet: Sheet, options: ReadingOptions, refuse: Refuse): ListFile
     header,
     below.map(({ cells }) => cells),
     named,
-    refuse,
   )
   const at = new Map(COLUMNS.map((one) => [one, layout.roles.indexOf(one)]))
   const hasDecimalPoint =
     options.decimalMark === '.' ||
     below.some(({ cells }) => /\.\d\d?$/.test(cells[at.get('amount') ?? -1] ?? ''))
   const table = { ...layout, header, delimiter: sheet.delimiter, at, hasDecimalPoint }
-  const remarks = titleRemarks(titles, table, options, refuse)
+  const remarks = titleRemarks(titles, table, options)
   const title = remarks.map(({ words }) => words).join('')
   const rows: FileRow[] = []
   for (const line of below) {
     const row = rowOf(line, table)
     const cells = namesReceiver(row.to, options) ? undefined : remarkCells(line, row, table)
     if (cells === undefined) rows.push(withUnformatted(row, line, table))
-    else if (cells.length > 0) remarks.push(remarkOf(line.line, cells, refuse))
+    else if (cells.length > 0) remarks.push(remarkOf(line.line, cells))
     if (rows.length > ROWS_MAX || remarks.length > REMARKS_MAX)
-      refuse(
-        `it is too long; a list can have ${counted(ROWS_MAX, 'row')}, and ${counted(REMARKS_MAX, 'other line')}`,
-      )
+      refuse('longList', {
+        rows: ROWS_MAX.toLocaleString('en'),
+        lines: REMARKS_MAX.toLocaleString('en'),
+      })
   }
-  if (rows.length === 0) refuse('it has no payment')
+  if (rows.length === 0) refuse('emptyList')
   const units = [...layout.units, ...unitsIn(sheet.name ?? '')]
   return {
     rows,
     remarks,
     title,
     units,
-    notes: notesOf(table, remarks),
+    layout: shownLayout(table, remarks),
   }
 }
 
@@ -238,16 +219,10 @@ function withPlainSubtotal(
   return TOTAL_WORD.test(plain(label)) ? { ...line, cells: line.cells.with(at, 'Subtotal') } : line
 }
 
-function titleRemarks(
-  titles: readonly Line[],
-  table: Table,
-  options: ReadingOptions,
-  refuse: Refuse,
-): Remark[] {
+function titleRemarks(titles: readonly Line[], table: Table, options: ReadingOptions): Remark[] {
   for (const { line, to, amount } of titles.map((one) => rowOf(one, table)))
-    if (options.isReceiver?.(to) && isAmount(amount))
-      refuse(`line ${line} may be a payment, and is above the header; ${skipAdvice(line)}`)
-  return titles.map(({ line }, index) => remarkOf(line, titleCells(titles, index), refuse))
+    if (options.isReceiver?.(to) && isAmount(amount)) refuse('paymentAboveHeader', { line })
+  return titles.map(({ line }, index) => remarkOf(line, titleCells(titles, index)))
 }
 
 const columnsOf = ({ at, invoice }: Pick<Table, 'at' | 'invoice'>) => [
@@ -255,26 +230,19 @@ const columnsOf = ({ at, invoice }: Pick<Table, 'at' | 'invoice'>) => [
   ['invoice', invoice] as const,
 ]
 
-function notesOf(
-  { header = [], roles, invoice, ...table }: Table,
-  remarks: readonly Remark[],
-): readonly string[] {
-  const at = columnsOf({ ...table, invoice })
-  const read = at.flatMap(([role, index]) =>
-    header[index] && plain(header[index]) !== role ? [`"${header[index]}" as ${role}`] : [],
-  )
-  const unread = [
-    ...header
-      .filter((name, index) => name !== '' && !at.some(([, one]) => one === index))
-      .map((name) => `"${name}"`),
-    ...remarks.filter((one) => !isCheck(one)).map(({ line }) => `line ${line}`),
-  ]
-  return [
-    read.length > 0 && `Read ${read.join(', ')}.`,
-    unread.length > 0 && `Not part of a payment: ${unread.join(', ')}.`,
-    roles.includes('date') && 'All rows are paid now, whatever their dates are.',
-    ...remarks.filter(isCheck).map(({ line }) => `The rows agree with line ${line}.`),
-  ].filter((note) => note !== false)
+function shownLayout(table: Table, remarks: readonly Remark[]): ListLayout {
+  const [{ header = [], roles }, at] = [table, columnsOf(table)]
+  return {
+    read: at.flatMap(([role, index]) =>
+      header[index] && plain(header[index]) !== role ? { header: header[index], role } : [],
+    ),
+    unreadColumns: header.filter(
+      (name, index) => name !== '' && !at.some(([, one]) => one === index),
+    ),
+    unreadLines: remarks.filter((one) => !isCheck(one)).map(({ line }) => line),
+    checkedLines: remarks.filter(isCheck).map(({ line }) => line),
+    hasDates: roles.includes('date'),
+  }
 }
 
 /**
@@ -367,9 +335,9 @@ function faultyCell({ facts }: Line, table: Table) {
   })[0]
 }
 
-function faultOf(line: Line, table: Table): string | undefined {
+function faultOf(line: Line, table: Table): Explanation | undefined {
   const cell = faultyCell(line, table)
-  return cell && `the cell ${cell.address} of its ${cell.role} ${CELL_FAULTS[cell.fault]}`
+  return cell && explain(cell.fault, { cell: cell.address, role: cell.role })
 }
 
 /**
@@ -388,7 +356,7 @@ function splitForm(cells: readonly string[], next: number, table: Table): RegExp
     : /^\D*\d{1,3}[,，]\d{3}(?:\.\d+)?$|\d[,，]\d\d?$/
 }
 
-function splitAmountOf({ cells, source = '' }: Line, table: Table): string | undefined {
+function splitAmountOf({ cells, source = '' }: Line, table: Table): Explanation | undefined {
   const [at = -1, delimiter = ''] = [table.at.get('amount'), table.delimiter]
   const [amount = '.', next] = cells.slice(at)
   if (!/[,，]/.test(delimiter) || /[.,]/.test(amount) || next === undefined) return undefined
@@ -396,15 +364,18 @@ function splitAmountOf({ cells, source = '' }: Line, table: Table): string | und
   const bare = pair.normalize('NFKC').replace(/ ?(?:元|\p{Sc}|[A-Z]{3})$/u, '')
   if (source.includes(`${amount}"${delimiter}`) || !splitForm(cells, at + 1, table).test(bare))
     return undefined
-  return `"${pair}" may be one amount whose comma has split it; write the amount as 1250.00, or, if these are two cells, ${NAME_THEM}`
+  return explain('splitAmount', { cell: pair })
 }
 
 function strayCellOf(
   { cells }: Line,
   { roles, header, delimiter, isNamed, at }: Table,
-): string | undefined {
+): Explanation | undefined {
   if (cells.slice(roles.length).some((cell) => cell !== ''))
-    return `it has more than ${roles.length} cells; give each column a header${delimiter === undefined ? '' : `, or put a text with "${delimiter}" in quotes`}`
+    return explain('manyCells', {
+      max: roles.length,
+      advice: delimiter === undefined ? '' : `, or put a text with "${delimiter}" in quotes`,
+    })
   // Look for an amount in a column without a header. The first column is exempt, because programs export row numbers there
   // without a header.
   const stray = cells.find(
@@ -415,7 +386,5 @@ function strayCellOf(
       roles[index] === 'unknown' &&
       isAmount(cell),
   )
-  return stray === undefined || isNamed
-    ? undefined
-    : `"${stray}" is in a column without a header; ${NAME_THEM}`
+  return stray === undefined || isNamed ? undefined : explain('strayAmount', { cell: stray })
 }

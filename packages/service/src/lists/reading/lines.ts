@@ -4,34 +4,14 @@
  */
 import { messageOf } from '@bcos-ts/common/internal'
 import { parse } from 'csv-parse/sync'
-import { type Column, isHeader, type NamedColumns, type Refuse, TITLES_MAX } from './columns.ts'
+import { refuse } from '../../errors.ts'
+import { explain, type Explanation, type ReasonWith } from '../../refusals/reasons.ts'
+import { type Column, isHeader, type NamedColumns, TITLES_MAX } from './columns.ts'
 
 const DELIMITERS = ['\t', ';', ',', '，', '|']
 
-const OPEN_AND_SAVE = 'open the file in a spreadsheet, recalculate it, and save it'
 /** Why a cell of a workbook cannot be part of a payment. */
-export const CELL_FAULTS = {
-  errorCell: 'shows an error; correct its formula',
-  formulaWithoutResult: `has a formula without a stored result; ${OPEN_AND_SAVE}` as string,
-  outdatedFormula:
-    `has a formula whose result the file marks as outdated; ${OPEN_AND_SAVE}` as string,
-  hiddenColumn: 'is in a hidden column; show or remove that column',
-  mergedCell: 'is merged with the one above; give each row its own value',
-  struckCell: 'is struck through; remove the row, or that format',
-  partlyStruckCell: 'is partly struck through; remove the struck text',
-  ruledCell:
-    'has a conditional format that can strike it through or change its text; remove the rows that are not owed, and then that rule',
-  invisibleValue:
-    'has a value that its format hides; empty the cell, or give it the format General',
-  dateCell:
-    'is a date; give it the format General for an amount or Text for an invoice number, and type it again',
-  unclearFormat:
-    'has a format that computers show differently; give it one such as yyyy-mm-dd or General',
-  roundedCell: 'has lost its digits after the 15th; give it the format Text, and type it again',
-  otherAmountShown:
-    'shows another number than it stores; round it with ROUND, or give it a plain number format with all its decimals',
-} as const
-export type CellFault = keyof typeof CELL_FAULTS
+export type CellFault = ReasonWith<'cell' | 'role'>
 
 /** What a workbook knows about a cell. */
 export interface CellFacts {
@@ -48,7 +28,7 @@ export interface Line {
   readonly line: number
   readonly cells: readonly string[]
   /** Set if the line must not be paid as it was read, with the reason, such as an unclosed quote or a hidden row. */
-  readonly damage?: string | undefined
+  readonly damage?: Explanation | undefined
   /** The line of a text file, with its quotes. */
   readonly source?: string | undefined
   /** The cells of a workbook, with holes for the empty ones. */
@@ -62,12 +42,9 @@ export interface Sheet {
   readonly name?: string
 }
 
-export function textSheet(content: string, named: NamedColumns, refuse: Refuse): Sheet {
+export function textSheet(content: string, named: NamedColumns): Sheet {
   const all = content.replaceAll(/\r\n?/g, '\n').replace(/\n\cZ\s*$/, '')
-  if (/^PK\cC\cD|\0/.test(all))
-    refuse(
-      'this is not text; save it as "CSV UTF-8", or as .xlsx without a password; UTF-16 without a byte-order mark needs --encoding utf-16le',
-    )
+  if (/^PK\cC\cD|\0/.test(all)) refuse('binaryFile')
   const [declaration = '', declared] =
     /^"?sep=(.)"?[\t,;]*$/im.exec(all.split('\n', 1)[0] ?? '') ?? []
   const text = all.slice(declaration.length)
@@ -81,10 +58,10 @@ export function textSheet(content: string, named: NamedColumns, refuse: Refuse):
   // If the file neither declares a delimiter nor has a recognisable header, take the first delimiter character in the text.
   // The first cell is a receiver's name, which contains none, so that character must be the one that ends the cell.
   const delimiter = declared ?? ofHeader ?? /[\t;,，|]/.exec(top.join(''))?.[0] ?? ','
-  return { lines: linesOf(text, delimiter, refuse), delimiter }
+  return { lines: linesOf(text, delimiter), delimiter }
 }
 
-function linesOf(text: string, delimiter: string, refuse: Refuse): readonly Line[] {
+function linesOf(text: string, delimiter: string): readonly Line[] {
   const sources = text.split('\n')
   const lines: Line[] = []
   let line = 1
@@ -95,9 +72,7 @@ function linesOf(text: string, delimiter: string, refuse: Refuse): readonly Line
       .some((part) => part.includes(delimiter) && /\p{Nd}/u.test(part))
   const keep = (record: string[]): null => {
     const cells = record.map((cell) => unwrapped(cell))
-    const damage = record.some(hidesRow)
-      ? 'a quote that is not closed may hide the following lines; remove it, or the line break in its cell'
-      : undefined
+    const damage = record.some(hidesRow) ? explain('unclosedQuote') : undefined
     if (cells.some((cell) => cell !== ''))
       lines.push({ line, cells, damage, source: sources[line - 1] })
     line += record.join('').split('\n').length
@@ -107,7 +82,7 @@ function linesOf(text: string, delimiter: string, refuse: Refuse): readonly Line
     const leniency = { relax_column_count: true, relax_quotes: true, ltrim: true }
     parse(text, { delimiter, record_delimiter: '\n', on_record: keep, ...leniency })
   } catch (error) {
-    refuse(`line ${line} has damaged quotes: ${messageOf(error)}`)
+    refuse('damagedQuotes', { line, detail: messageOf(error) })
   }
   return lines
 }

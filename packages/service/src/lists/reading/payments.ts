@@ -4,25 +4,25 @@
  * @module
  */
 import { Buffer } from 'node:buffer'
-import { hasWording, isBcosError, messageOf } from '@bcos-ts/common/internal'
-import { UsageError } from '@bcos-ts/shell/internal/client'
-import type { ListCheck, ListRequest } from '../../api/list-types.ts'
+import { hasWording, isBcosError } from '@bcos-ts/common/internal'
+import type { ListCheck, ListRefusal, ListRequest } from '../../api/list-types.ts'
 import type { Asset, Party, Requests } from '../../api/types.ts'
 import {
   codesOf,
   type DecimalMark,
   isSignOf,
   requestMoney,
-  typedUnits,
+  parsedUnits,
 } from '../../business/typed-amount.ts'
 import { digestOf } from '../../digest.ts'
+import { problemOf, refuse, ServiceError } from '../../errors.ts'
 import { hasLostDigits } from '../../invoices/numbers.ts'
-import { partyName } from '../../text.ts'
+import { explain, type Explanation } from '../../refusals/reasons.ts'
+import { partyName, safe } from '../../text.ts'
 import { comparable, isStableSerial } from '../keys.ts'
 import { type LegacyReading, legacyReadingOf } from '../legacy/reading.ts'
-import type { Refuse } from './columns.ts'
 import { type FileRow, type ListFile, openList } from './file.ts'
-import { isCheck, isTotalLabel, skipAdvice, wrongTotals } from './totals.ts'
+import { isCheck, isTotalLabel, wrongTotals } from './totals.ts'
 import { plain, unitsIn, withoutUnits } from './words.ts'
 
 const RECEIVERS_SHOWN = 20
@@ -49,7 +49,7 @@ export interface GroupNames {
 }
 
 /** The result of reading a file. `payments` are its valid rows, and `refusals` describe the others. */
-export interface Reading extends Pick<ListCheck, 'refusals' | 'notes' | 'header'> {
+export interface Reading extends Pick<ListCheck, 'refusals' | 'layout' | 'header'> {
   readonly payments: readonly ListedPayment[]
 }
 
@@ -112,7 +112,7 @@ interface Known {
   /** Maps each name and address of a receiver to its normalised name. */
   readonly receivers: ReadonlyMap<string, string>
   /** Maps each asset name in the file to its asset, or to the reason why there is none. */
-  readonly assets: ReadonlyMap<string, Asset | string>
+  readonly assets: ReadonlyMap<string, Asset | Explanation>
   /**
    * The names of all assets of the group, for spotting another asset's name in an extra column. Loaded only if the file
    * has such columns.
@@ -142,10 +142,9 @@ export async function readPayments(
   const options = { ...request, isReceiver, onHeader }
   let list: ListFile
   try {
-    list = await openList(request.name, Buffer.from(content, 'base64'), options)
+    list = await openList(Buffer.from(content, 'base64'), options)
   } catch (error) {
-    const message = usageTextOf(error).replace(`${request.name}: `, '')
-    return { payments: [], refusals: [{ message }], notes: [], header }
+    return { payments: [], refusals: [explanationOf(error)], header }
   }
   const rows = list.rows.map((row) => ({
     ...row,
@@ -159,37 +158,33 @@ export async function readPayments(
   }
   const file = { ...request, title: list.title, serials: new Map<string, number>() }
   const payments: ListedPayment[] = []
-  const problems: string[] = []
+  const refusals: ListRefusal[] = []
   for (const row of rows) {
     try {
       payments.push(paymentOf(row, file, known))
     } catch (error) {
-      problems.push(usageTextOf(error))
+      refusals.push({ line: row.line, ...explanationOf(error) })
     }
   }
-  problems.push(...wrongUnits(list, payments))
-  if (problems.length === 0) problems.push(...wrongTotals(list.remarks, payments))
-  return {
-    payments,
-    refusals: problems.map(refusalOf),
-    notes: list.notes,
-    header,
-  }
+  refusals.push(...wrongUnits(list, payments))
+  if (refusals.length === 0) refusals.push(...wrongTotals(list.remarks, payments))
+  return { payments, refusals, layout: list.layout, header }
 }
 
-/** Returns the message of an error in the file, and rethrows any other error. */
-function usageTextOf(error: unknown): string {
-  if (isBcosError(error, 'CLI_USAGE')) return messageOf(error)
-  throw error
+/** Returns why a file or a row is refused, and rethrows any other error. */
+function explanationOf(error: unknown): Explanation {
+  if (!isBcosError(error, 'SERVICE_INVALID_REQUEST') && !isBcosError(error, 'SERVICE_NOT_FOUND'))
+    throw error
+  const { message, reason, values } = problemOf(error)
+  return { message: safe(message), ...(reason !== undefined && { reason, values }) }
 }
 
-function refusalOf(text: string): Reading['refusals'][number] {
-  const [start = '', line] = /^line (\d+): /.exec(text) ?? []
-  return { line: line === undefined ? undefined : Number(line), message: text.slice(start.length) }
+function refuseAs(cause: Explanation): never {
+  throw new ServiceError('SERVICE_INVALID_REQUEST', cause)
 }
 
 /**
- * Checks one row of a payment list, and turns it into a payment. Throws `CLI_USAGE` if the row is invalid. `serials`
+ * Checks one row of a payment list, and turns it into a payment. Refuses an invalid row. `serials`
  * maps the serial numbers seen so far to their lines.
  */
 function paymentOf(
@@ -197,17 +192,14 @@ function paymentOf(
   file: ListRequest & { readonly title: string; readonly serials: Map<string, number> },
   known: Known,
 ): ListedPayment {
-  const refuse: Refuse = (reason) => {
-    throw new UsageError(`line ${row.line}`, reason)
-  }
-  const { to, asset, units, reference } = checkRow(row, known, file.decimalMark, refuse)
+  const { to, asset, units, reference } = checkRow(row, known, file.decimalMark)
   return {
     line: row.line,
     request: { to, ...requestMoney(units, asset), reference, account: file.account },
     asset,
     units,
-    serial: serialOf(row, file.serials, refuse),
-    invoice: invoiceOf(row, refuse),
+    serial: serialOf(row, file.serials),
+    invoice: invoiceOf(row),
     cellsDigest: digestOfCells([...row.unreadCells, file.title]),
     details: detailsIn(row),
     texts: { reference: row.reference, serial: row.serial, details: row.details },
@@ -225,27 +217,25 @@ async function assetsOf(
   rows: readonly FileRow[],
   usual: string | undefined,
 ): Promise<Pick<Known, 'assets' | 'assetNames' | 'samples'>> {
-  const find = (asset: string): Promise<Asset | string> =>
+  const find = (asset: string): Promise<Asset | Explanation> =>
     group.asset(asset).catch((error: unknown) => {
-      if (isBcosError(error, 'SERVICE_NOT_FOUND') || isBcosError(error, 'SERVICE_INVALID_REQUEST'))
-        return messageOf(error)
-      throw error
+      const cause = explanationOf(error)
+      if (!hasWording(error, 'noSuchAsset')) return cause
+      return { ...explain('unknownRowAsset', { cell: asset }), message: cause.message }
     })
   /**
    * Resolves the text in a row's asset column. If no asset has that name, a currency word such as 人民币 means the asset
    * of `--asset` if that fits, and otherwise the only asset that is named after that currency.
    */
-  const meaningOf = async (name: string): Promise<Asset | string> => {
+  const meaningOf = async (name: string): Promise<Asset | Explanation> => {
     const exact = await find(name)
-    if (typeof exact !== 'string') return exact
-    const given = usual === undefined ? '' : await find(usual)
-    if (typeof given !== 'string' && isSignOf(name, given)) return given
-    const found = (await Promise.all(codesOf(name).map(find))).filter(
-      (one) => typeof one !== 'string',
-    )
-    return (found.length === 1 && hasWording(exact, 'noSuchAsset') && found[0]) || exact
+    if (!('message' in exact)) return exact
+    const given = usual === undefined ? exact : await find(usual)
+    if (!('message' in given) && isSignOf(name, given)) return given
+    const found = (await Promise.all(codesOf(name).map(find))).filter((one) => !('message' in one))
+    return (found.length === 1 && exact.reason === 'unknownRowAsset' && found[0]) || exact
   }
-  const assets = new Map<string, Asset | string>()
+  const assets = new Map<string, Asset | Explanation>()
   const names = new Set(rows.filter(({ damage }) => damage === undefined).map(({ asset }) => asset))
   for (const name of [...names].filter((one) => one !== '').slice(0, ASSETS_MAX))
     assets.set(name, await meaningOf(name))
@@ -255,20 +245,23 @@ async function assetsOf(
   return { assets, samples, assetNames: new Set(all.map(({ name }) => plain(name))) }
 }
 
-function wrongUnits({ units, remarks }: ListFile, payments: readonly ListedPayment[]): string[] {
+function wrongUnits(
+  { units, remarks }: ListFile,
+  payments: readonly ListedPayment[],
+): Explanation[] {
   const assets = [...new Set(payments.map(({ asset }) => asset))]
-  const wrong = (place: string, stated: readonly string[], advice = ''): string[] =>
+  const wrong = (stated: readonly string[]) =>
     assets.flatMap((asset) => {
-      const unit = stated.find((one) => !isSignOf(one, asset))
-      return unit === undefined
-        ? []
-        : `${place} counts in "${unit}", which does not stand for ${asset.name}; name the right asset, or write the full amounts and remove that unit${advice}`
+      const cell = stated.find((one) => !isSignOf(one, asset))
+      return cell === undefined ? [] : { cell, asset: asset.name }
     })
   return [
-    ...wrong('the header or the name of the sheet', units),
-    ...remarks.flatMap((one) =>
-      isCheck(one) ? [] : wrong(`line ${one.line}`, one.units, `; ${skipAdvice(one.line)}`),
-    ),
+    ...wrong(units).map((values) => explain('unitOfHeader', values)),
+    ...remarks
+      .filter((one) => !isCheck(one))
+      .flatMap(({ line, units: stated }) =>
+        wrong(stated).map(({ cell, asset }) => explain('unitOfLine', { cell, asset, line })),
+      ),
   ]
 }
 
@@ -276,35 +269,27 @@ function checkRow(
   row: FileRow,
   known: Known,
   mark: DecimalMark | undefined,
-  refuse: Refuse,
 ): Pick<ListedPayment, 'asset' | 'units'> & Pick<Requests['pay'], 'to' | 'reference'> {
   if ([row.to, row.amount, row.asset, row.reference, row.serial].join('').includes('\uFFFD'))
-    refuse('it has the sign for a lost character; type its text again')
-  if (row.damage !== undefined) refuse(row.damage)
-  const to = known.receivers.get(partyName(row.to)) ?? refuse(whyNoReceiver(row, known))
+    refuse('lostCharacter')
+  if (row.damage !== undefined) refuseAs(row.damage)
+  const to = known.receivers.get(partyName(row.to)) ?? refuseReceiver(row, known)
   if (isTotalLabel(row.to))
-    refuse(
-      `"${row.to}" can be a total or a payment; write "${row.to}:" for a total, or ${to}/main for that member`,
-    )
-  if (row.asset === '') refuse('it has no asset; add a column, or --asset')
-  const asset = known.assets.get(row.asset) ?? refuse(`the group has no asset "${row.asset}"`)
-  if (typeof asset === 'string') return refuse(asset)
+    refuse('totalOrReceiver', { cell: row.to, label: `${row.to}:`, name: to })
+  if (row.asset === '') refuse('rowWithoutAsset')
+  const asset = known.assets.get(row.asset) ?? refuse('unknownRowAsset', { cell: row.asset })
+  if ('message' in asset) return refuseAs(asset)
   const [column, cell] = row.others.find(([, one]) => contradicts(one, to, asset, known)) ?? []
-  if (column !== undefined)
-    refuse(
-      `"${cell}" in the column "${column}" may name another receiver, currency or unit; say what that column is with --columns "ROLE=${column}", where ROLE is receiver, asset or ignore`,
-    )
-  checkGroup(row, known, refuse)
-  const units = typedUnits(row.amount, asset, `line ${row.line}`, row.isNumber ? '.' : mark)
-  return { to, asset, units, reference: referenceOf(row, refuse) }
+  if (column !== undefined) refuse('contradictingCell', { cell, column })
+  checkGroup(row, known)
+  const units = parsedUnits(row.amount, asset, row.isNumber ? '.' : mark)
+  return { to, asset, units, reference: referenceOf(row) }
 }
 
-function checkGroup({ others }: FileRow, { group }: Known, refuse: Refuse): void {
+function checkGroup({ others }: FileRow, { group }: Known): void {
   for (const [column, cell] of others)
     if (GROUP_HEADER.test(column) && !group.some((one) => comparable(one) === comparable(cell)))
-      refuse(
-        `"${cell}" in the column "${column}" may name another group, but this list is paid in ${group[0]}; pay such a row by itself with --to-group, or add --columns "ignore=${column}"`,
-      )
+      refuse('otherGroupInRow', { cell, column, group: group[0] })
 }
 
 function contradicts(
@@ -327,17 +312,16 @@ function contradicts(
 }
 
 /** Returns the normalised serial number of a row, and refuses a repeated one. `seen` maps the serial numbers so far to their lines. */
-function serialOf(row: FileRow, seen: Map<string, number>, refuse: Refuse): string {
+function serialOf(row: FileRow, seen: Map<string, number>): string {
   const serial = serialIn(row)
   if (LOST_DIGITS.test(serial))
-    refuse(`the serial number "${row.serial}" has lost its digits; give its cell the format Text`)
-  if (serial.length > REFERENCE_MAX) refuse(`a serial number can have ${REFERENCE_MAX} characters`)
+    refuse('roundedRowText', { subject: 'serial number', cell: row.serial })
+  if (serial.length > REFERENCE_MAX)
+    refuse('longRowText', { subject: 'serial number', max: REFERENCE_MAX })
   // A text without digits is no serial number. Templates fill unused cells with words such as NOTPROVIDED.
   if (!/\d/.test(serial)) return ''
   if (isStableSerial(serial) && seen.has(serial))
-    refuse(
-      `line ${seen.get(serial)} has the same serial number "${row.serial}"; correct one, or add --columns ignore=COLUMN`,
-    )
+    refuse('repeatedSerial', { line: seen.get(serial), cell: row.serial })
   seen.set(serial, row.line)
   return serial
 }
@@ -346,12 +330,10 @@ function serialOf(row: FileRow, seen: Map<string, number>, refuse: Refuse): stri
  * Returns the invoice number of a row, and refuses one that a spreadsheet has damaged. A damaged number would match no
  * invoice, so the real invoice would stay open and be paid a second time.
  */
-function invoiceOf(row: FileRow, refuse: Refuse): string {
+function invoiceOf(row: FileRow): string {
   const invoice = row.invoice.replaceAll(/\s+/g, ' ').slice(0, REFERENCE_MAX)
-  if (hasLostDigits(invoice))
-    refuse(`the invoice number "${invoice}" has lost its digits; give its cell the format Text`)
-  if (STRIKE.test(invoice))
-    refuse('the cell of its invoice is partly struck through; remove the struck text')
+  if (hasLostDigits(invoice)) refuse('roundedRowText', { subject: 'invoice number', cell: invoice })
+  if (STRIKE.test(invoice)) refuse('struckInvoice')
   return invoice
 }
 
@@ -359,29 +341,24 @@ function invoiceOf(row: FileRow, refuse: Refuse): string {
  * Returns the reference text of a row, and refuses one that a spreadsheet has damaged. A damaged text would make a row
  * that is already paid look like a new one.
  */
-function referenceOf(row: FileRow, refuse: Refuse): string | undefined {
+function referenceOf(row: FileRow): string | undefined {
   const reference = referenceIn(row)
-  if (reference.length > REFERENCE_MAX) refuse(`a reference can have ${REFERENCE_MAX} characters`)
-  if (hasLostDigits(reference))
-    refuse(`the reference "${reference}" has lost its digits; give its cell the format Text`)
-  if (reference.includes('?'))
-    refuse(
-      `"?" in the reference "${reference}" may stand for a lost character; save the original as "CSV UTF-8", or remove a real question mark`,
-    )
+  if (reference.length > REFERENCE_MAX)
+    refuse('longRowText', { subject: 'reference', max: REFERENCE_MAX })
+  if (hasLostDigits(reference)) refuse('roundedRowText', { subject: 'reference', cell: reference })
+  if (reference.includes('?')) refuse('questionMark', { cell: reference })
   return reference || undefined
 }
 
 /**
- * Explains why a row's receiver is unknown. A display name is never accepted, because a member chooses its own, and could choose
+ * Refuses a row whose receiver is unknown. A display name is never accepted, because a member chooses its own, and could choose
  * that of another company.
  */
-function whyNoReceiver({ to, amount, line }: FileRow, { parties, receivers }: Known): string {
-  if (to === '') return 'it has no receiver; if it is a total, write "Total" in that cell'
-  const shown = parties.find(({ displayName }) => comparable(displayName) === comparable(to))
-  if (shown !== undefined)
-    return `"${to}" is a display name, which a member chooses itself; write ${shown.name.split('/')[0]} if you mean that member`
-  const hint = /\p{Nd}/u.test(amount)
-    ? `there are ${[...new Set(receivers.values())].slice(0, RECEIVERS_SHOWN).join(', ')}`
-    : skipAdvice(line)
-  return `"${to}" is no member and no named account; ${hint}`
+function refuseReceiver({ to: cell, amount, line }: FileRow, { parties, receivers }: Known): never {
+  if (cell === '') refuse('rowWithoutReceiver')
+  const shown = parties.find(({ displayName }) => comparable(displayName) === comparable(cell))
+  if (shown !== undefined) refuse('displayNameInRow', { cell, name: shown.name.split('/')[0] })
+  if (!/\p{Nd}/u.test(amount)) refuse('unknownRowText', { cell, line })
+  const names = [...new Set(receivers.values())].slice(0, RECEIVERS_SHOWN).join(', ')
+  return refuse('unknownRowReceiver', { cell, names })
 }

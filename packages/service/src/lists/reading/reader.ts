@@ -10,7 +10,7 @@ import { findProgram } from '@bcos-ts/common/internal/files'
 import { Thread } from '@bcos-ts/common/internal/threads'
 import type { Scope } from '../../business/action.ts'
 import { listAssets, shownAsset } from '../../business/balances.ts'
-import { fail } from '../../errors.ts'
+import { refuse } from '../../errors.ts'
 import type { GroupNames, Reading, readPayments } from './payments.ts'
 
 const THREADS_MAX = 2
@@ -57,10 +57,7 @@ export class ListReader {
       await thread.opened()
       return await thread.call('read', upload).catch((error: unknown) => {
         if (!isBcosError(error, 'THREAD_ENDED')) throw error
-        return fail(
-          'SERVICE_TOO_LARGE',
-          `the file needs too much memory, or more than ${DEADLINE_SECONDS} seconds; save its rows as "CSV UTF-8"`,
-        )
+        return refuse('costlyFile', { seconds: DEADLINE_SECONDS })
       })
     } finally {
       cancel()

@@ -2,11 +2,13 @@
  * Reads the lines of a payment list that are not payments, and checks the totals and counts that they state.
  * @module
  */
+import type { ListRefusal } from '../../api/list-types.ts'
 import type { Asset } from '../../api/types.ts'
 import { amountText } from '../../business/amounts.ts'
 import { isSignOf, readingsOf } from '../../business/typed-amount.ts'
-import { counted } from '../../text.ts'
-import { type Refuse, roleOf } from './columns.ts'
+import { refuse } from '../../errors.ts'
+import { explain, type Explanation } from '../../refusals/reasons.ts'
+import { roleOf } from './columns.ts'
 import type { Line } from './lines.ts'
 import { COUNT, isAmount, plain, TOTAL, unitsIn, withoutUnits } from './words.ts'
 
@@ -42,9 +44,6 @@ export interface Remark {
   readonly words: string
 }
 
-export const skipAdvice = (line: number): string =>
-  `if that line does not concern the payments, add --skip-lines ${line}`
-
 /** Whether a cell has the label of a total or a count, and no other word. */
 export function isTotalLabel(cell: string): boolean {
   if (!HAS_LABEL.test(plain(cell))) return false
@@ -70,7 +69,7 @@ export function titleCells(titles: readonly Line[], at: number): readonly string
     .concat(cells.slice(above.cells.length))
 }
 
-export function remarkOf(line: number, cells: readonly string[], refuse: Refuse): Remark {
+export function remarkOf(line: number, cells: readonly string[]): Remark {
   const text = cells.filter((cell) => cell !== '').join('\t')
   const counts: number[] = []
   const totals: string[] = []
@@ -96,7 +95,7 @@ export function remarkOf(line: number, cells: readonly string[], refuse: Refuse)
     hasAmount ||
     UNREAD_NUMBER.test(words.replaceAll(/\b20\d\d(?:[-/.年]\d\d?)*(?:月\d*)?(?!\d)|\d+月/g, ''))
   )
-    refuse(`line ${line} may be a payment or a total, and is not understood; ${skipAdvice(line)}`)
+    refuse('unclearLine', { line })
   const stated = Array.from(plain(text).matchAll(STATED_UNIT), ([, one, other]) =>
     (one ?? other ?? '').trim(),
   )
@@ -117,31 +116,36 @@ interface Summand {
   readonly units: bigint
 }
 
-function mismatchOf(remark: Remark, all: readonly Summand[]): string | undefined {
+function mismatchOf(remark: Remark, all: readonly Summand[]): Explanation | undefined {
   const rows = all.filter(({ asset }) => remark.units.every((unit) => isSignOf(unit, asset)))
   const count = remark.counts.find((one) => one !== rows.length)
   const inUnit = rows.length === all.length ? '' : ` in "${remark.units.join(' ')}"`
   if (count !== undefined)
-    return `it counts ${counted(count, 'payment')}${inUnit}, but the list has ${rows.length}`
+    return explain('wrongCount', {
+      stated: count.toLocaleString('en'),
+      noun: count === 1 ? 'payment' : 'payments',
+      inUnit,
+      count: rows.length,
+    })
   const units = rows.reduce(
     (sum, row) => sum + (row.units * 10n ** BigInt(DECIMALS)) / 10n ** BigInt(row.asset.decimals),
     0n,
   )
   const sum = amountText(units, { decimals: DECIMALS })
   const total = remark.totals.find((one) => !readingsOf(one).includes(sum))
-  return total && `its total is ${total}, but the rows${inUnit} add up to ${sum}`
+  return total === undefined ? undefined : explain('wrongTotal', { stated: total, inUnit, sum })
 }
 
 export const isCheck = ({ counts, totals }: Remark): boolean => counts.length + totals.length > 0
 
 /**
- * Returns a message for each stated total or count that does not match the rows. A total covers the whole list, or the rows since
+ * Returns a refusal for each stated total or count that does not match the rows. A total covers the whole list, or the rows since
  * the total before it.
  */
 export function wrongTotals(
   remarks: readonly Remark[],
   rows: readonly Summand[],
-): readonly string[] {
+): readonly ListRefusal[] {
   let start = 0
   return remarks.filter(isCheck).flatMap((remark, at, checks) => {
     const section = rows.filter(({ line }) => line > start && line < remark.line)
@@ -152,6 +156,6 @@ export function wrongTotals(
     const isPart = section.length > 0 && (remark.isSubtotal || isOneOfSeveral)
     if (isPart && mismatchOf(remark, section) === undefined) return []
     const mismatch = mismatchOf(remark, isPart && remark.isSubtotal ? section : rows)
-    return mismatch === undefined ? [] : [`line ${remark.line}: ${mismatch}`]
+    return mismatch === undefined ? [] : [{ line: remark.line, ...mismatch }]
   })
 }

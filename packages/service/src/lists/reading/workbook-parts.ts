@@ -8,13 +8,16 @@ import { posix } from 'node:path'
 import { unzipSync, zipSync } from 'fflate'
 import { parseCellRef } from 'hucre/xlsx'
 import { Parser } from 'saxen'
-import type { Refuse } from './columns.ts'
+import { refuse } from '../../errors.ts'
 
 const UNPACKED_MIB_MAX = 48
 const SHEETS_MAX = 100
 export const LINES_MAX = 21_000
 export const COLUMNS_MAX = 100
-export const TOO_LARGE: string = `a sheet can use ${LINES_MAX.toLocaleString('en')} lines and ${COLUMNS_MAX} columns`
+export const SHEET_LIMITS: Record<'lines' | 'columns', string> = {
+  lines: LINES_MAX.toLocaleString('en'),
+  columns: String(COLUMNS_MAX),
+}
 const WORKBOOK = 'xl/workbook.xml'
 /** A row without a number has that of its first cell. */
 const UNNUMBERED_ROW = /(<(?:\w+:)?row\b)(?![^<>]*\sr=)([^<>]*>\s*<[^<>]*\sr="[A-Z]+(\d+)")/g
@@ -71,7 +74,7 @@ function elementsOf(part: Uint8Array | undefined, name: string): readonly Attrib
 }
 
 /** The stated sizes can be trusted, because no part is inflated beyond its stated size. */
-function unpack(bytes: Uint8Array, refuse: Refuse): Record<string, Uint8Array> {
+function unpack(bytes: Uint8Array): Record<string, Uint8Array> {
   let [packed, unpacked] = [0, 0]
   return unzipSync(bytes, {
     filter: ({ name, size, originalSize }) => {
@@ -79,16 +82,14 @@ function unpack(bytes: Uint8Array, refuse: Refuse): Record<string, Uint8Array> {
       packed += size
       unpacked += originalSize
       if (packed > bytes.length || unpacked > UNPACKED_MIB_MAX * 2 ** 20)
-        refuse(
-          `a workbook can have ${UNPACKED_MIB_MAX} MiB when it is unpacked; save the sheet as "CSV UTF-8"`,
-        )
+        refuse('largeWorkbook', { max: UNPACKED_MIB_MAX })
       return true
     },
   })
 }
 
 /** Refuses a sheet at its first value beyond the limits, and throws for a cell that the library would misplace or drop. */
-function scanSheet(xml: string, refuse: Refuse) {
+function scanSheet(xml: string) {
   const scan = { isOutdated: false, isoDates: new Set<string>() }
   let [row, col, isInRow] = [-1, -1, false]
   const enterCell = ({ r, t: type }: Attributes): void => {
@@ -105,7 +106,7 @@ function scanSheet(xml: string, refuse: Refuse) {
       if (name === 'c') enterCell(attributesOf())
       if (name === 'sheetCalcPr') scan.isOutdated ||= asksForRecalculation(attributesOf())
       if (isInRow && (row >= LINES_MAX || col >= COLUMNS_MAX) && /^(?:v|is|f)$/.test(name))
-        refuse(TOO_LARGE)
+        refuse('largeSheet', SHEET_LIMITS)
     })
     .on('closeTag', (tag) => (isInRow &&= localName(tag) !== 'row'))
     .parse(xml)
@@ -116,16 +117,12 @@ function scanSheet(xml: string, refuse: Refuse) {
 }
 
 /** Opens the sheet with this name, or the only visible sheet that has values. */
-export function openSheet(
-  bytes: Uint8Array,
-  wanted: string | undefined,
-  refuse: Refuse,
-): OpenedSheet {
-  const parts = unpack(bytes, refuse)
+export function openSheet(bytes: Uint8Array, wanted: string | undefined): OpenedSheet {
+  const parts = unpack(bytes)
   const links = elementsOf(parts['xl/_rels/workbook.xml.rels'], 'Relationship')
   const all = elementsOf(parts[WORKBOOK], 'sheet')
-  if (all.length === 0) refuse('this is no .xlsx workbook; save it as "CSV UTF-8" or as .xlsx')
-  if (all.length > SHEETS_MAX) refuse(`a workbook can have ${SHEETS_MAX} sheets`)
+  if (all.length === 0) refuse('noWorkbook')
+  if (all.length > SHEETS_MAX) refuse('manySheets', { max: SHEETS_MAX })
   const pathOf = (isLink: (link: Attributes) => boolean): string =>
     posix.resolve('/xl', links.find(isLink)?.['Target'] ?? '').slice(1)
   const partOf = (type: string) => parts[pathOf(({ Type }) => Type?.endsWith(type) === true)]
@@ -136,14 +133,14 @@ export function openSheet(
     .filter(({ state = 'visible' }) => state === 'visible')
     .map(({ name = '', id }) => ({ name, path: pathOf(({ Id }) => Id === id) }))
     .filter(({ path }) => FILLED_CELL.test(markupOf(path)))
-  if (sheets.length === 0) refuse('it has no payment')
+  if (sheets.length === 0) refuse('emptyList')
   const [sheet, second] = sheets.filter(({ name }) => name === (wanted ?? name))
   if (sheet === undefined || second !== undefined)
-    return refuse(
-      `name one of its sheets with --sheet: ${sheets.map(({ name }) => `"${name}"`).join(', ')}`,
-    )
+    return refuse('unclearSheet', {
+      sheets: sheets.map(({ name }) => JSON.stringify(name)).join(', '),
+    })
   const xml = markupOf(sheet.path).replaceAll(UNNUMBERED_ROW, '$1 r="$3"$2')
-  const scan = scanSheet(xml, refuse)
+  const scan = scanSheet(xml)
   const styles = textOf(partOf('/styles')) || '<styleSheet/>'
   const is1904 = elementsOf(parts[WORKBOOK], 'workbookPr').some(({ date1904 }) => isOn(date1904))
   const files = {

@@ -11,8 +11,9 @@ import {
   readXlsx,
   type Sheet as Grid,
 } from 'hucre/xlsx'
+import { refuse } from '../../errors.ts'
+import { explain } from '../../refusals/reasons.ts'
 import { legacyCellReader } from '../legacy/cells.ts'
-import type { Refuse } from './columns.ts'
 import type { CellFacts, CellFault, Line, Sheet } from './lines.ts'
 import {
   COLUMNS_MAX,
@@ -20,7 +21,7 @@ import {
   LOCAL_DATE,
   type OpenedSheet,
   openSheet,
-  TOO_LARGE,
+  SHEET_LIMITS,
 } from './workbook-parts.ts'
 
 const RANGE_CELLS_MAX = 4 * LINES_MAX * COLUMNS_MAX
@@ -40,7 +41,6 @@ function ownFault(cell: Cell, isHidden: boolean, isOutdated: boolean): CellFault
 function rangeFaults(
   { cells = new Map<string, Cell>(), merges = [], conditionalRules = [] }: Grid,
   { isOutdated, ruledRanges }: OpenedSheet,
-  refuse: Refuse,
 ): ReadonlyMap<string, CellFault> {
   const faults = new Map<string, CellFault>()
   const lastRow = cells.keys().reduce((last, key) => Math.max(last, Number.parseInt(key, 10)), 0)
@@ -48,7 +48,7 @@ function rangeFaults(
   const mark = (fault: CellFault, { startRow, endRow, startCol, endCol }: MergeRange): void => {
     for (let row = startRow; row <= Math.min(endRow, lastRow); row++)
       for (let col = startCol; col <= Math.min(endCol, COLUMNS_MAX); col++) {
-        if (++count > RANGE_CELLS_MAX) refuse(TOO_LARGE)
+        if (++count > RANGE_CELLS_MAX) refuse('largeSheet', SHEET_LIMITS)
         if (fault !== 'ruledCell' || isFilled(cells.get(`${row},${col}`)))
           faults.set(`${row},${col}`, fault)
       }
@@ -65,7 +65,7 @@ function rangeFaults(
   return faults
 }
 
-async function sheetOf(opened: OpenedSheet, refuse: Refuse): Promise<Sheet> {
+async function sheetOf(opened: OpenedSheet): Promise<Sheet> {
   const { sheets, dateSystem = '1900' } = await readXlsx(opened.archive, {
     readStyles: true,
     sparse: true,
@@ -79,7 +79,7 @@ async function sheetOf(opened: OpenedSheet, refuse: Refuse): Promise<Sheet> {
   const [grid = { name: '', rows: [] }] = sheets
   const { cells = new Map<string, Cell>(), columns = [] } = grid
   const hiddenColumns = columns.map(({ hidden, width }) => hidden || width === 0)
-  const faults = rangeFaults(grid, opened, refuse)
+  const faults = rangeFaults(grid, opened)
   const read = legacyCellReader(opened.xml)
   const rows = new Map<number, CellFacts[]>()
   for (const key of new Set([...cells.keys(), ...faults.keys()])) {
@@ -94,30 +94,18 @@ async function sheetOf(opened: OpenedSheet, refuse: Refuse): Promise<Sheet> {
   }
   const lines = Array.from(rows, ([line, facts]): Line => {
     const { hidden, height } = grid.rowDefs?.get(line - 1) ?? {}
-    const damage =
-      hidden || height === 0
-        ? `it is hidden or filtered out; show it to pay it, or add --skip-lines ${line}`
-        : undefined
+    const damage = hidden || height === 0 ? explain('hiddenRow', { line }) : undefined
     return { line, facts, damage, cells: Array.from(facts, (one?: CellFacts) => one?.shown ?? '') }
   })
   return { name: opened.name, lines: lines.toSorted((a, b) => a.line - b.line) }
 }
 
-/**
- * Reads the sheet with this name, or the only sheet, of a workbook. Throws `CLI_USAGE` if the workbook is damaged or
- * too large, or the sheet is unclear.
- */
-export async function workbookSheet(
-  bytes: Uint8Array,
-  name: string | undefined,
-  refuse: Refuse,
-): Promise<Sheet> {
+/** Reads the sheet with this name, or the only sheet. Refuses a damaged or large workbook, and an unclear sheet. */
+export async function workbookSheet(bytes: Uint8Array, name: string | undefined): Promise<Sheet> {
   try {
-    return await sheetOf(openSheet(bytes, name, refuse), refuse)
+    return await sheetOf(openSheet(bytes, name))
   } catch (error) {
     if (isBcosError(error)) throw error
-    return refuse(
-      `the workbook is damaged (${messageOf(error)}); open it, and save it as "CSV UTF-8"`,
-    )
+    return refuse('damagedWorkbook', { detail: messageOf(error) })
   }
 }

@@ -2,6 +2,7 @@ import type { ListBatch, ListRow, RowStatus } from '@bcos-ts/service/internal'
 import { useContext } from 'preact/hooks'
 import { cancelBatch, readBatch } from '../net/lists.ts'
 import { BatchBadge, progressOf } from '../parts/business/batches.tsx'
+import { Cause } from '../parts/business/cause.tsx'
 import { AuditorNotice, Waiting } from '../parts/business/cause.tsx'
 import { UserText } from '../parts/business/list.tsx'
 import { Decision } from '../parts/business/operation-panels.tsx'
@@ -12,7 +13,7 @@ import { Badge, Facts, PageTitle, Panel } from '../parts/layout.tsx'
 import { BatchButton } from '../parts/lists/batch-button.tsx'
 import { BatchRowsPanel, STATUSES, useBatchRows } from '../parts/lists/batch-rows.tsx'
 import { ROW_TONES, Totals } from '../parts/lists/rows.tsx'
-import { ListCause, useListText } from '../parts/lists/words.tsx'
+import { useListText } from '../parts/lists/words.tsx'
 import type { PageProps } from '../shell/page-props.ts'
 import { sumsBy } from '../state/amounts.ts'
 import { useChain } from '../state/chain.ts'
@@ -144,7 +145,7 @@ function ProgressPanel({
       {rows !== undefined && <Sums rows={rows} />}
       {problem !== undefined && (
         <div class="notice bad">
-          <ListCause {...problem} />
+          <Cause {...problem} />
         </div>
       )}
       {outcome !== 'paid' && (

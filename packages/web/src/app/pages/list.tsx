@@ -3,13 +3,14 @@ import type { ListCheck, ListRequest } from '@bcos-ts/service/internal'
 import type { ComponentChildren } from 'preact'
 import { useEffect, useRef, useState } from 'preact/hooks'
 import { checkList } from '../net/lists.ts'
+import { Cause } from '../parts/business/cause.tsx'
 import { useWords } from '../parts/business/words.ts'
 import { PageTitle, Panel } from '../parts/layout.tsx'
 import { sheetsIn } from '../parts/lists/causes.ts'
 import { type Checked, CheckView } from '../parts/lists/check.tsx'
 import { type FileParts, ListFields, requestIn } from '../parts/lists/fields.tsx'
 import type { StopChoice } from '../parts/lists/stop.tsx'
-import { ListCause, type ListText, useListText } from '../parts/lists/words.tsx'
+import { type ListText, useListText } from '../parts/lists/words.tsx'
 import { type Refusal, refusalOf } from '../state/causes.ts'
 import { useChain } from '../state/chain.ts'
 
@@ -109,7 +110,7 @@ function ChosenFile({
     const reading = await read(groupId, file, { ...requestIn(form.current, file.name), ...choice })
     if (own !== turn.current) return
     setParts(({ sheets, header }) => ({
-      sheets: sheetsIn(reading.cause?.message ?? '') ?? sheets,
+      sheets: sheetsIn(reading.cause) ?? sheets,
       header: reading.header ?? header,
     }))
     setReading({
@@ -121,7 +122,7 @@ function ChosenFile({
     })
   }
   useEffect(() => void check(), [file])
-  const causes = checked?.check.refusals.map(({ message }) => message) ?? [cause?.message ?? '']
+  const causes = checked?.check.refusals ?? (cause === undefined ? [] : [cause])
   const isBad = notice === 'fileTooLarge' || notice === 'fileChanged'
   return (
     <>
@@ -146,7 +147,7 @@ function ChosenFile({
           {cause !== undefined && (
             <div class="notice bad">
               <strong>{l('notRead')}</strong>
-              <ListCause {...cause} />
+              <Cause {...cause} />
             </div>
           )}
         </div>

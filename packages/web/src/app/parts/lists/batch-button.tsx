@@ -4,9 +4,10 @@ import { useRef, useState } from 'preact/hooks'
 import type { BatchAnswer } from '../../net/lists.ts'
 import { newKey } from '../../state/kept-orders.ts'
 import { useText } from '../../state/language.ts'
+import { Cause } from '../business/cause.tsx'
 import { CloseButton, Dialog } from '../business/dialog.tsx'
 import { useWords } from '../business/words.ts'
-import { ListCause, type ListText, useListText } from './words.tsx'
+import { type ListText, useListText } from './words.tsx'
 
 type Failure = Exclude<BatchAnswer, { batch: unknown }>
 
@@ -57,7 +58,7 @@ export function BatchButton(props: Props) {
               <div class={`notice ${failure.outcome === 'never' ? 'bad' : 'warning'}`}>
                 <strong>{b(`order_${failure.outcome}`)}</strong>{' '}
                 {failure.outcome === 'never' ? b('after_never') : l(props.advice)}
-                <ListCause {...failure.cause} />
+                <Cause {...failure.cause} />
               </div>
             )}
           </div>

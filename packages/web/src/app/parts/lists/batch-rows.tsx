@@ -17,7 +17,7 @@ import { Waiting } from '../business/cause.tsx'
 import { Gaps } from '../business/list.tsx'
 import { useWords, type Words } from '../business/words.ts'
 import { Field, Panel } from '../layout.tsx'
-import { listCauseText, TRANSLATORS } from './causes.ts'
+import { TRANSLATORS } from './causes.ts'
 import { PAGE_ROWS, Paged, RowsTable } from './rows.tsx'
 import { useListText } from './words.tsx'
 
@@ -49,9 +49,8 @@ export function useBatchRows(batch: ListBatch): Answer<Page<ListRow>> {
 }
 
 function csvOf(words: Words, rows: readonly ListRow[]): string {
-  const [{ b, language }, l] = [words, TRANSLATORS[words.language]]
-  const causeOf = ({ problem }: ListRow): string | undefined =>
-    problem && (listCauseText(problem.message, language) ?? causeText(words, problem))
+  const [{ b }, l] = [words, TRANSLATORS[words.language]]
+  const causeOf = ({ problem }: ListRow): string | undefined => problem && causeText(words, problem)
   const columns: readonly (readonly [string, (row: ListRow) => string | undefined])[] = [
     [l('line'), (row) => String(row.line)],
     [l('serial'), (row) => csvText(row.serial?.toUpperCase())],

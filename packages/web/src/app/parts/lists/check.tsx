@@ -14,9 +14,10 @@ import { operationText, useWords } from '../business/words.ts'
 import { Panel } from '../layout.tsx'
 import { Table } from '../table.tsx'
 import { BatchButton } from './batch-button.tsx'
+import { notesOf } from './causes.ts'
 import { Paged, RowsTable, type ShownRow, Totals } from './rows.tsx'
 import { type StopChoice, StopPanel } from './stop.tsx'
-import { ListCause, RowCause, useListText } from './words.tsx'
+import { RowCause, useListText } from './words.tsx'
 
 export interface Checked {
   readonly upload: Upload
@@ -130,7 +131,8 @@ export function CheckView({
   onChoose,
 }: Checked & { readonly onChoose: (choice: StopChoice) => void }) {
   const l = useListText()
-  const { refusals, stop, rows, notes } = check
+  const { refusals, stop, rows } = check
+  const notes = notesOf(check.layout, useWords().language)
   const isRefused = refusals.length > 0
   const isUndecided = isRefused || stop !== undefined
   return (
@@ -143,7 +145,9 @@ export function CheckView({
           {notes.length > 0 && (
             <div class="note long">
               {notes.map((note) => (
-                <ListCause key={note} message={note} />
+                <p key={note} class="cause">
+                  {note}
+                </p>
               ))}
             </div>
           )}

@@ -5,7 +5,9 @@
 import { withoutBidi } from '@bcos-ts/common/internal'
 import type { ListRequest } from '@bcos-ts/service/internal'
 import { useLayoutEffect, useRef } from 'preact/hooks'
+import type { Refusal } from '../../state/causes.ts'
 import { useService } from '../../state/service.ts'
+import { needsRareField } from '../../texts/list-causes.ts'
 import { assetChoices, CHOICES_MS } from '../business/fields.tsx'
 import { useWords } from '../business/words.ts'
 import { cut } from '../chain-lists.tsx'
@@ -13,8 +15,6 @@ import { EncodingMenu } from '../encoding-menu.tsx'
 import { Field } from '../layout.tsx'
 import { ROLES } from './causes.ts'
 import { useListText } from './words.tsx'
-
-const RARE_OPTIONS = /--(?:columns|sheet|skip-lines|decimal-mark|keep-invoice-open)|by its letter/
 
 /** What the checks of a file have told about it. */
 export interface FileParts {
@@ -98,7 +98,7 @@ export function ListFields({
   sheets,
   header,
   isWorkbook,
-}: FileParts & { readonly causes: readonly string[]; readonly isWorkbook: boolean }) {
+}: FileParts & { readonly causes: readonly Refusal[]; readonly isWorkbook: boolean }) {
   const l = useListText()
   const words = useWords()
   const balances = useService('balances', {}, CHOICES_MS).value?.items ?? []
@@ -106,7 +106,9 @@ export function ListFields({
     (one) => one !== 'main',
   )
   const rare = useRef<HTMLDetailsElement>(null)
-  const isNeeded = causes.some((cause) => RARE_OPTIONS.test(cause))
+  const isNeeded = causes.some(
+    ({ reason, invoice }) => needsRareField(reason) || invoice?.choice === 'keepsInvoiceOpen',
+  )
   useLayoutEffect(() => {
     if (isNeeded) rare.current?.setAttribute('open', '')
   }, [isNeeded])

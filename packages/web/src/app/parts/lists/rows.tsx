@@ -7,12 +7,13 @@ import type { ComponentChildren } from 'preact'
 import { useState } from 'preact/hooks'
 import type { Refusal } from '../../state/causes.ts'
 import { useFormats, useText } from '../../state/language.ts'
+import { Cause } from '../business/cause.tsx'
 import { UserText } from '../business/list.tsx'
 import { useWords } from '../business/words.ts'
 import { Badge } from '../layout.tsx'
 import { TransactionLink } from '../references.tsx'
 import { Pager, Table } from '../table.tsx'
-import { ListCause, RowCause, useListText } from './words.tsx'
+import { RowCause, useListText } from './words.tsx'
 
 export const PAGE_ROWS = 100
 
@@ -68,7 +69,7 @@ function Result({ row }: { readonly row: ListRow }) {
           </TransactionLink>
         )}
       </span>
-      {problem !== undefined && <ListCause {...problem} />}
+      {problem !== undefined && <Cause {...problem} />}
       {isReferencePrivate === true && <p class="note">{b('referenceNotSent')}</p>}
     </>
   )

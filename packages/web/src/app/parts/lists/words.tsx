@@ -3,17 +3,11 @@ import type { Refusal } from '../../state/causes.ts'
 import { WordingContext } from '../../state/language.ts'
 import { isOpenState } from '../business/cause-text.ts'
 import { Cause } from '../business/cause.tsx'
-import { listCauseText, TRANSLATORS } from './causes.ts'
+import { TRANSLATORS } from './causes.ts'
 
 export type { ListText } from './causes.ts'
 
 export const useListText = () => TRANSLATORS[useContext(WordingContext).language]
-
-export function ListCause(refusal: Refusal) {
-  const { language } = useContext(WordingContext)
-  const translation = refusal.invoice ? undefined : listCauseText(refusal.message, language)
-  return <Cause {...refusal} translation={translation} />
-}
 
 /** Why a check has refused a row. After a stop by an invoice, it also has the ways on that a list has. */
 export function RowCause(refusal: Refusal) {
@@ -21,7 +15,7 @@ export function RowCause(refusal: Refusal) {
   const { reason, state, choice } = refusal.invoice ?? {}
   return (
     <>
-      <ListCause {...refusal} code="SERVICE_INVALID_REQUEST" />
+      <Cause {...refusal} code="SERVICE_INVALID_REQUEST" />
       {reason === 'reference' && isOpenState(state) && <p>{l('adviceInvoiceColumn')}</p>}
       {choice !== undefined && choice !== 'paysInFull' && <p>{l(`advice_${choice}`)}</p>}
     </>
