@@ -6,7 +6,6 @@ import { BcosError } from './errors.ts'
 it.each([
   ['aboutArchive', 'block 7 is being loaded from the archive; ask again'],
   ['archiveUnreadable', 'the archive cannot be read (block 7): storage.archive names no folder'],
-  ['noSuchAsset', 'the group has no asset "人民币"'],
   ['retiredSender', 'The account 0x01 is retired.'],
   [
     'unregisteredSender',

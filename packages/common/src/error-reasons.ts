@@ -49,18 +49,12 @@ export function hasReason(error: unknown, reason: ErrorReason): boolean {
 }
 
 /** The reasons that no error names in its details. */
-type Wording =
-  | 'aboutArchive'
-  | 'archiveUnreadable'
-  | 'noSuchAsset'
-  | 'retiredSender'
-  | 'unregisteredSender'
+type Wording = 'aboutArchive' | 'archiveUnreadable' | 'retiredSender' | 'unregisteredSender'
 
 /** These are apart from `TEXTS`, which every bundle for a browser contains. */
 const WORDINGS: Readonly<Record<Wording, RegExp>> = {
   aboutArchive: /archive/,
   archiveUnreadable: /the archive cannot be read/,
-  noSuchAsset: /has no asset/,
   retiredSender: /\bretired\b/,
   unregisteredSender: /This group is closed\. .* account register 0x/,
 }

@@ -16,7 +16,7 @@ import { Names } from './business/names.ts'
 import { Cache } from './cache.ts'
 import type { AnyCall, Greeting, ServiceCall, Vote } from './call.ts'
 import { InheritedState } from './emergency/inherited-state.ts'
-import { fail } from './errors.ts'
+import { fail, refuse } from './errors.ts'
 import type { GroupContext, GroupScope } from './group-context.ts'
 import { AccessPolicyWatch } from './guards/access-policy-watch.ts'
 import { handle, unlessFailed } from './handlers.ts'
@@ -32,7 +32,6 @@ import { makePrivateFolder, stampOf } from './store/files.ts'
 import { below, type Journal } from './store/journal.ts'
 import { Settings } from './store/settings.ts'
 import { Clearing } from './transfers/clearing.ts'
-import { returnKey } from './transfers/payouts.ts'
 import { getTransfer } from './transfers/status.ts'
 
 const RESUME_MS = 2000
@@ -201,11 +200,7 @@ export class Service {
         'SERVICE_UNAVAILABLE',
         'no group with an approval rule runs, so no second person can approve this vote; cast it with "bcos-ts approve"',
       )
-    if (waiting.length > 0)
-      fail(
-        'SERVICE_FORBIDDEN',
-        `this vote awaits a second person, who approves it on the page Desk of ${waiting.join(' and ')}. Cast it again after that`,
-      )
+    if (waiting.length > 0) refuse('voteAwaits', { groups: waiting.join(' and ') })
     if (!vote.isRepeatable)
       await Promise.all(approved.map(([operations, id]) => operations.noteCast(id)))
   }
@@ -220,6 +215,8 @@ export class Service {
     const context = await this.#contextOf(number)
     if (this.#inherited.isUnchecked && (isKind(name) || NEEDS_INHERITED_STATE.has(name)))
       await this.#inherited.check(context.group)
+    if (Object.keys(this.#settings.content.approvalRules).length > 0)
+      await context.operations.findLinkedGroups()
     const isRuleChange = isAboutRule(context, call)
     // Refuse writes while the access policy (users and approval rules) may be an old copy. A change of the approval rule is
     // exempt, because the folder's owner may have to correct the rule before confirming the policy.
@@ -232,22 +229,17 @@ export class Service {
         )
       : handle(name, context, call))
     if (isRuleChange) await this.#watch.noteChange()
-    if (recordOf(answer)['kind'] === 'linkAsset') this.#clearing.wake()
+    if (['linkAsset', 'endTransfer'].includes(String(recordOf(answer)['kind'])))
+      this.#clearing.wake()
     return answer
   }
 
-  /**
-   * Prepares a request by which the issuer's people end a transfer between groups by hand. The request gets the same
-   * idempotency key as the service's automatic refund of that transfer, so that only one of the two can take effect.
-   */
+  /** Prepares a request by which the issuer's people end a transfer between groups by hand. All such requests share a key. */
   async #asEnding(group: number, call: ServiceCall): Promise<ServiceCall> {
     const transfer = String(call.input['transfer']).toLowerCase()
-    const key = returnKey(transfer)
-    const { store, operations } = await this.#contextOf(group)
     const { deliveredBy } = call.input
     const delivery = typeof deliveredBy === 'string' ? deliveredBy.toLowerCase() : undefined
-    if (!mayTakeEffect(store.get(operations.idOf(key))))
-      await this.#clearing.handOver(group, transfer, delivery)
+    const key = await this.#clearing.handOver(group, transfer, delivery)
     return { ...call, key, input: { ...call.input, transfer } }
   }
 
@@ -280,10 +272,10 @@ export class Service {
       checked = await context.operations.check(submission)
       // Only a batch begins a row, because it has compared the row with the earlier payments.
       if (isListRow(submission) && !mayTakeEffect(context.store.get(checked.id)))
-        fail(
-          'SERVICE_REFUSED',
-          'keys of this form belong to the rows of payment lists; pay the whole list, or choose another key',
-        )
+        refuse('forOperator', {
+          message:
+            'keys of this form belong to the rows of payment lists; pay the whole list, or choose another key',
+        })
       await checked.start()
     } finally {
       this.#dropUpload(context, call)

@@ -92,7 +92,12 @@ describe('a batch', { concurrent: false }, () => {
       rows: [{ line: 1, to: 'shop', amount: '1', asset: 'cny', reference: 'x' }],
       refusals: [
         { line: 2, message: expect.stringContaining('no member') },
-        { line: 3, message: expect.stringContaining('negative') },
+        {
+          line: 3,
+          message: expect.stringContaining('negative'),
+          reason: 'negativeTypedAmount',
+          values: { cell: '-3' },
+        },
       ],
     })
     await expect(store('a.csv', 'shop,1\nnobody,2')).rejects.toThrow(/nothing was paid.*\nline 2/)

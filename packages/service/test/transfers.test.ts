@@ -1,9 +1,12 @@
 // @module-tag system
 import { Buffer } from 'node:buffer'
+import { fromHex, to0x } from '@bcos-ts/common'
 import { until } from '@bcos-ts/common/internal/testing'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { commands, type MemberContext } from '../src/internal.ts'
+import { Connection } from '../src/business/connection.ts'
+import { commands, type MemberContext, ServiceClient } from '../src/internal.ts'
 import { statementFile } from '../src/statements/files.ts'
+import { reportCall } from '../src/transfers/links.ts'
 import { GROUP as group, SECOND_GROUP as toGroup } from './members.ts'
 import { write } from './support.ts'
 import { TwoGroups } from './transfer-support.ts'
@@ -190,4 +193,86 @@ it('stops a list at a transfer that it repeats, unless the issuer has returned i
   await write(all.of.mill, 'openAccount', { name: 'main', asset })
   expect(await stopAfter('45', 'BILL-1')).toEqual(['delivered', 'paidElsewhere'])
   expect(await stopAfter('46', 'BILL-2')).toEqual(['returned', undefined])
+})
+
+it('stops a list at a transfer into its group that it repeats', async () => {
+  const asset = await all.linkedAsset(50)
+  await write(all.of.bank, 'issue', { asset, amount: '100' })
+  await all.inSecond('bank', 'issue', { asset, amount: '100' })
+  const order = { to: 'mill', toGroup, asset, amount: '47', reference: 'BILL-3' }
+  await write(all.of.bank, 'transfer', order)
+  const stopOf = async (reference: string) => {
+    const content = btoa(`to,amount,reference\nmill,47,${reference}`)
+    const list = { group: toGroup, name: 'b.csv', asset, content }
+    return (await all.of.bank.call('checkList', list)).stop?.reason
+  }
+  expect([await stopOf('BILL-3'), await stopOf('BILL-4')]).toEqual(['paidElsewhere', undefined])
+})
+
+describe('a delivery that the other group has lost', () => {
+  /** The link reports a delivery that neither the other group nor the journal has. `resend` offers its bytes again. */
+  async function loseDelivery(isPublic: boolean) {
+    const asset = await all.linkedAsset(100, { isPublic })
+    await all.startBank({ holds: [2] })
+    const id = await all.order(asset, 10)
+    await until('the issuer has signed', () => all.link.held.length > 0)
+    const raw = fromHex(all.link.held[0]!)
+    await all.stopBank()
+    const { items } = await all.of.shop.call('listLinks', { group })
+    const connection = new Connection(all.members.initOf('bank'), 'http')
+    const ledger = await connection.group(1)
+    const { address } = items.find((one) => one.asset === asset)!
+    const payer = (await ledger.client.getTransactionReceipt(id))!.from
+    const report = { id, payer, state: 'delivered' } as const
+    await ledger
+      .contract(await ledger.present('transfers'), address)
+      .write(reportCall([{ ...report, payment: to0x(ledger.suite.hash(raw)) }]))
+    await connection.close()
+    await all.startBank({ losesJournal: true })
+    const resend = () =>
+      all.members.client
+        .group(2)
+        .resend(raw)
+        .catch(() => {})
+    return { asset, id, resend }
+  }
+
+  it.each([
+    ['delivered', true, [990, 10]],
+    ['returned', false, [1000, 0]],
+  ] as const)('is %s once, whatever is typed afterwards', async (state, isPublic, balances) => {
+    const { asset, id, resend } = await loseDelivery(isPublic)
+    const end = (delivers: boolean) =>
+      all.run('bank', (context) =>
+        commands.endTransfer(context, id, undefined, delivers || undefined),
+      )
+    const delivers = state === 'delivered'
+    const done = { exitCode: 0, text: expect.stringContaining(`has ${state} 10`) }
+    expect(await end(delivers)).toMatchObject(done)
+    await all.startBank({ losesJournal: true })
+    expect((await end(!delivers)).exitCode).not.toBe(0)
+    expect(await end(delivers)).toMatchObject(done)
+    await resend()
+    expect(await all.balances(asset)).toEqual(balances)
+    expect((await all.show('shop', id)).state).toBe(state)
+    const { items } = await all.of.shop.call('listMessages', { group })
+    expect(items.some(({ transfer }) => transfer?.id === id && transfer.state === state)).toBe(true)
+    await all.linkBoth(asset)
+  })
+})
+
+it('holds the rule of an issuer in a linked group that has none', async () => {
+  const asset = await all.linkedAsset(50)
+  const knownActors = ['ann', 'bo'].map((name) => ({ name, credential: name, isPerson: true }))
+  const [ann, bo] = knownActors.map((one) => new ServiceClient(all.of.bank.gateway, one))
+  const rule = { people: ['ann', 'bo'], limits: [] }
+  await ann!.call('setApprovalRule', { group: toGroup, ...rule }, { key: 'rule', knownActors })
+  const issue = () => write(ann!, 'issue', { asset, amount: '40', to: 'shop' })
+  expect((await issue()).state).toBe('awaitingApproval')
+
+  const own = { group, ...rule, limits: [{ asset, amount: '40' }] }
+  const { id, state } = await ann!.call('setApprovalRule', own, { key: 'own', knownActors })
+  expect(state).toBe('awaitingApproval')
+  await bo!.call('approveOperation', { group, id }, { key: 'approve' })
+  expect((await issue()).state).toBe('succeeded')
 })

@@ -4,6 +4,7 @@
  */
 import { z } from 'zod'
 import {
+  CAUSE,
   assetId,
   AUDITED,
   BY_ACCOUNT,
@@ -162,11 +163,7 @@ export const ListCheck: z.ZodType<Api.ListCheck> = named(
         z.object({
           line: z.int32().optional(),
           message: z.string(),
-          reason: z.string().describe('What is wrong, for programs.').optional(),
-          values: z
-            .record(z.string(), z.string())
-            .describe('The values in the message.')
-            .optional(),
+          ...CAUSE,
           invoice: InvoiceStop.optional(),
         }),
       ),

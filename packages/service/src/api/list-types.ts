@@ -4,7 +4,7 @@
  * @module
  */
 import type { Explanation } from '../refusals/reasons.ts'
-import type { Optional, Problem } from './basic-types.ts'
+import type { Cause, Optional, Problem } from './basic-types.ts'
 import type { InvoiceStop } from './invoice-types.ts'
 
 /**
@@ -75,6 +75,7 @@ export interface ListTotal extends Optional<{
   issuer: string
   auditor: string
   notice: string
+  noticeCause: Cause
   /** The balance of the paying account. Only the result of `checkList` has it. */
   balance: string
   funding: 'enough' | 'short' | 'uncertain'

@@ -7,6 +7,7 @@ import {
   amount,
   asset,
   BY_ACCOUNT,
+  Cause,
   GAPS,
   hash,
   INVOICE_CHOICES,
@@ -83,6 +84,7 @@ export const Transfer: z.ZodType<Api.Transfer> = named(
       .optional(),
     reason: reason.optional(),
     problem: z.string().describe('Why it waits.').optional(),
+    cause: Cause.optional(),
     ...GAPS,
   }),
 )
@@ -132,10 +134,14 @@ export const TRANSFER_BODIES: {
   ),
   endTransfer: named(
     'TransferEnding',
-    'The decision of an issuer whose service cannot tell whether it has delivered a transfer.',
+    'The decision of an issuer whose service cannot tell whether it has delivered a transfer, or whose delivery was lost.',
     z.strictObject({
       transfer: hash('Its id.'),
       deliveredBy: hash('The delivery. Without it, the money is returned.').optional(),
+      deliversAgain: z
+        .boolean()
+        .describe('Repeats a lost delivery instead of the return.')
+        .optional(),
     }),
   ),
 }

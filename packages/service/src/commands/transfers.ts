@@ -9,7 +9,7 @@ import type { Operation, Transfer } from '../api/types.ts'
 import { moneyText } from '../business/amounts.ts'
 import { findGroup } from '../business/group-names.ts'
 import { partyText } from '../business/party-text.ts'
-import { fail, problemOf } from '../errors.ts'
+import { problemOf, refuse } from '../errors.ts'
 import { LINK_ACCOUNT } from '../host.ts'
 import { partyName, safe } from '../text.ts'
 import { REASONS, transferText } from '../transfers/texts.ts'
@@ -47,7 +47,9 @@ interface TypedTransfer extends TypedMoney {
 /** Looks up the command's group, and the other group if this member is in it. */
 async function groupsOf(context: MemberContext, other: string) {
   const { groups, name } = await context.client.call('getMember', {})
-  const here = findGroup(groups, context.group) ?? fail('SERVICE_NOT_FOUND', 'the group has ended')
+  const here =
+    findGroup(groups, context.group) ??
+    refuse('notFoundForOperator', { message: 'the group has ended' })
   return { member: name, here, there: findGroup(groups, other) }
 }
 
@@ -244,17 +246,25 @@ export async function printTransfers(
 
 /**
  * The issuer's command that ends a stuck transfer between groups by hand. With `deliveredBy`, it reports that this
- * transaction has paid the receiver. Otherwise it refunds the payer.
+ * transaction has paid the receiver. With `deliversAgain`, it repeats a lost delivery. Otherwise it refunds the payer.
  */
 export function endTransfer(
   context: MemberContext,
   typed: string,
   deliveredBy: string | undefined,
+  deliversAgain?: true,
 ): Promise<number> {
   const transfer = idOf('id', typed)
-  const request = { transfer, deliveredBy: deliveredBy && idOf('--delivered-by', deliveredBy) }
+  const request = {
+    transfer,
+    deliveredBy: deliveredBy && idOf('--delivered-by', deliveredBy),
+    deliversAgain,
+  }
   return perform(context, ['endTransfer', request], async (step) => {
-    const { text } = await step('endTransfer', request, { isRetry: true })
-    return `${text}: done.`
+    const { text, terms } = await step('endTransfer', request, { isRetry: true })
+    if (terms.transfer?.role !== undefined) return `${text}: done.`
+    const end = await awaitEnd(context, transfer)
+    const isAsChosen = end.state === (deliversAgain ? 'delivered' : 'returned')
+    return { ...conclusionOf(end), ...(isAsChosen && { exitCode: EXIT_OK }) }
   })
 }

@@ -6,9 +6,11 @@
 import { KeyedQueue, messageOf, sleep } from '@bcos-ts/common/internal'
 import type { Kind, Operation, Page } from '../api/types.ts'
 import type { Vote } from '../call.ts'
-import { fail, problemOf, ServiceError } from '../errors.ts'
-import { type Actor, SERVICE_ACTOR } from '../host.ts'
+import { fail, problemOf, refuse, ServiceError } from '../errors.ts'
+import { type Actor, LINK_ACCOUNT, SERVICE_ACTOR } from '../host.ts'
+import { explain, type Explanation } from '../refusals/reasons.ts'
 import type { StoredRule } from '../store/settings.ts'
+import { groupsWithLinkAccount } from '../transfers/links.ts'
 import { allowanceFor, isListed } from './approval.ts'
 import {
   approvalOf,
@@ -60,6 +62,7 @@ export class Operations {
   readonly #runner: Runner
   readonly #slices = new Slices()
   readonly #ruleChanges = new KeyedQueue()
+  #linkedGroups: readonly number[] = []
 
   /** Resumes the operations that were unfinished when the service last stopped. */
   constructor(parts: OperationsParts) {
@@ -76,9 +79,22 @@ export class Operations {
     this.#runner.stop()
   }
 
+  /**
+   * The approval rule of the group. An issuer's linked group without a rule has the people of another linked group's rule,
+   * because money that one person makes here would be delivered there without an approval.
+   */
   get rule(): StoredRule | undefined {
     const { settings, scope } = this.#parts
-    return settings.ruleOf(scope.group.number)
+    const linked = this.#linkedGroups.map((number) => settings.ruleOf(number)).find(Boolean)
+    return settings.ruleOf(scope.group.number) ?? (linked && { ...linked, limits: [] })
+  }
+
+  /** Finds the groups that share their approval rule with this one. Call this before a request that depends on the rule. */
+  async findLinkedGroups(): Promise<void> {
+    const { group } = this.#parts.scope
+    if (this.rule !== undefined || !group.keys.accountNames().includes(LINK_ACCOUNT)) return
+    const linked = groupsWithLinkAccount(await group.parties.self())
+    if (linked.includes(group.number)) this.#linkedGroups = linked
   }
 
   /** Validates a request without starting it. Throws `SERVICE_KEY_REUSED`, or the error of an invalid request. */
@@ -191,9 +207,9 @@ export class Operations {
   }
 
   /** Declines a pending approval of a vote or payment list, or cancels the payout of a transfer between groups. */
-  async withdraw(id: string, reason: string): Promise<void> {
+  async withdraw(id: string, cause: string | Explanation): Promise<void> {
     const record = this.#parts.store.getUnfinished(id)
-    if (record !== undefined) await this.#end(record, declined(reason), Infinity)
+    if (record !== undefined) await this.#end(record, declined(cause), Infinity)
   }
 
   /**
@@ -273,7 +289,7 @@ export class Operations {
       if (record.state !== 'awaitingApproval')
         return this.#repeatDecision(record, (record.ending?.as ?? record.state) === 'declined')
       if (actor.name !== record.requestedBy) assertMayDecide(this.rule, actor)
-      return this.#end(record, declined(`${actor.name} has declined it`), height)
+      return this.#end(record, declined(explain('declined', { name: actor.name })), height)
     })
   }
 
@@ -373,7 +389,7 @@ export class Operations {
     if (isSame) return this.#parts.store.durable()
     throw new ServiceError(
       'SERVICE_REFUSED',
-      `the operation does not wait for approval; it is ${record.ending?.as ?? record.state}`,
+      explain('notWaiting', { state: record.ending?.as ?? record.state }),
       shownOperation(record),
     )
   }
@@ -385,7 +401,7 @@ export class Operations {
   }
 
   #get(id: string): OperationRecord {
-    return this.#parts.store.get(id) ?? fail('SERVICE_NOT_FOUND', 'the group has no such operation')
+    return this.#parts.store.get(id) ?? refuse('noSuchOperation')
   }
 
   /**

@@ -68,10 +68,16 @@ export function linkAccountsOf(group: Group, members: readonly NamedMember[]): r
   return members.flatMap(({ accounts }) =>
     accounts
       .filter((one) => one.group === group.number)
-      .filter((one) => foldedName(one.label ?? one.removedLabel?.label ?? '') === LINK_ACCOUNT)
+      .filter(hasLinkLabel)
       .map(({ address }) => address),
   )
 }
+
+export const groupsWithLinkAccount = ({ accounts }: NamedMember): readonly number[] =>
+  accounts.filter(hasLinkLabel).flatMap(({ group }) => group ?? [])
+
+const hasLinkLabel = ({ label, removedLabel }: NamedMember['accounts'][number]): boolean =>
+  foldedName(label ?? removedLabel?.label ?? '') === LINK_ACCOUNT
 
 const readTerms = (group: Group, address: string) =>
   group.hidden.at(address).read({ signature: 'terms()', values: [], outputs: TERMS })
@@ -144,7 +150,21 @@ export async function openLinksOf(scope: Scope, asset: KnownAsset): Promise<Curr
   return open
 }
 
+/**
+ * The id under which an issuer reports a transfer again after the other group has lost its delivery, because the link contract
+ * keeps the first report. No transaction has a hash of this form.
+ */
+export const correctionOf = (transfer: string): string => `0x${'0'.repeat(24)}${transfer.slice(26)}`
+
+/** Returns the issuer's last report on a transfer. */
 export async function reportOf(group: Group, link: Link, transfer: string): Promise<Report> {
+  const first = await readReport(group, link, transfer)
+  if (first.state !== 'delivered') return first
+  const second = await readReport(group, link, correctionOf(transfer))
+  return second.state === 'waiting' ? first : second
+}
+
+export async function readReport(group: Group, link: Link, transfer: string): Promise<Report> {
   const [state, , payment] = await group.hidden.at(link.address).read({
     signature: 'reports(bytes32)',
     values: [fromHex(transfer)],

@@ -4,7 +4,7 @@
  * @module
  */
 import { Buffer } from 'node:buffer'
-import { hasWording, isBcosError } from '@bcos-ts/common/internal'
+import { isBcosError } from '@bcos-ts/common/internal'
 import type { ListCheck, ListRefusal, ListRequest } from '../../api/list-types.ts'
 import type { Asset, Party, Requests } from '../../api/types.ts'
 import {
@@ -218,11 +218,7 @@ async function assetsOf(
   usual: string | undefined,
 ): Promise<Pick<Known, 'assets' | 'assetNames' | 'samples'>> {
   const find = (asset: string): Promise<Asset | Explanation> =>
-    group.asset(asset).catch((error: unknown) => {
-      const cause = explanationOf(error)
-      if (!hasWording(error, 'noSuchAsset')) return cause
-      return { ...explain('unknownRowAsset', { cell: asset }), message: cause.message }
-    })
+    group.asset(asset).catch(explanationOf)
   /**
    * Resolves the text in a row's asset column. If no asset has that name, a currency word such as 人民币 means the asset
    * of `--asset` if that fits, and otherwise the only asset that is named after that currency.
@@ -233,7 +229,7 @@ async function assetsOf(
     const given = usual === undefined ? exact : await find(usual)
     if (!('message' in given) && isSignOf(name, given)) return given
     const found = (await Promise.all(codesOf(name).map(find))).filter((one) => !('message' in one))
-    return (found.length === 1 && exact.reason === 'unknownRowAsset' && found[0]) || exact
+    return (found.length === 1 && exact.reason === 'notInGroup' && found[0]) || exact
   }
   const assets = new Map<string, Asset | Explanation>()
   const names = new Set(rows.filter(({ damage }) => damage === undefined).map(({ asset }) => asset))

@@ -1,10 +1,9 @@
 /**
- * The service words its causes in English, for the users of its commands. The pages recognise them by their words.
+ * The service words its causes in English, for the users of its commands. The pages recognise them by their reasons.
  * @module
  */
 import { BcosError, isBcosError, messageOf } from '@bcos-ts/common/internal'
 import type { Explanation, InvoiceStop } from '@bcos-ts/service/internal'
-import { type Language, translatorOf } from './translator.ts'
 
 /** Why something was not done. Only an answer of the service has a code. */
 export interface Refusal extends Explanation {
@@ -17,11 +16,6 @@ export type CauseTexts<TReason extends string> = Readonly<
   Record<TReason, readonly [en: string, zh: string]>
 >
 
-/** Each pattern has its text in both languages. The named groups of the pattern fill that text. */
-export type Causes = readonly (readonly [pattern: RegExp, en: string, zh: string])[]
-
-type Values = Readonly<Record<string, string>>
-
 /** An answer of the service that refuses a request. */
 export class RefusalError extends BcosError {
   readonly refusal: Refusal
@@ -32,20 +26,10 @@ export class RefusalError extends BcosError {
   }
 }
 
-export const refusalOf = (error: unknown): Refusal =>
-  error instanceof RefusalError
-    ? error.refusal
-    : { message: messageOf(error), code: isBcosError(error) ? error.code : undefined }
-
-/** `undefined` if no pattern fits. */
-export function translatedCause(
-  text: string,
-  causes: Causes,
-  language: Language,
-  reword = (values: Values): Values => values,
-): string | undefined {
-  const found = causes.find(([pattern]) => pattern.test(text))
-  if (found === undefined) return undefined
-  const [pattern, en, zh] = found
-  return translatorOf({ en, zh }, language)(language, reword(pattern.exec(text)?.groups ?? {}))
+export function refusalOf(error: unknown): Refusal {
+  if (error instanceof RefusalError) return error.refusal
+  // `fetch` rejects with these two types of errors.
+  const reason =
+    error instanceof TypeError || error instanceof DOMException ? 'noAnswer' : undefined
+  return { message: messageOf(error), code: isBcosError(error) ? error.code : undefined, reason }
 }

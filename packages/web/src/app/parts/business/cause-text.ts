@@ -4,12 +4,11 @@
  */
 import type { InvoiceStop } from '@bcos-ts/service/internal'
 import { isPositive } from '../../state/amounts.ts'
-import { type Refusal, translatedCause } from '../../state/causes.ts'
+import { type Refusal } from '../../state/causes.ts'
 import { type Language, type TextValues, translatorOf } from '../../state/translator.ts'
 import type { en as business } from '../../texts/business.ts'
 import { CAUSE_TEXTS } from '../../texts/causes.ts'
 import { en } from '../../texts/invoices.ts'
-import { PAYMENT_CAUSES } from '../../texts/payment-causes.ts'
 
 interface StopWords {
   readonly language: Language
@@ -19,7 +18,6 @@ interface StopWords {
   readonly list: (items: readonly string[]) => string
 }
 
-const CAUSES = PAYMENT_CAUSES
 const SUMS = ['amount', 'paidAmount', 'waitingAmount', 'mentionedAmount', 'openAmount'] as const
 
 export const namesCommand = (text: string): boolean => /bcos-ts|--[a-z]|in the API/.test(text)
@@ -47,11 +45,9 @@ function stopText({ b, money, exactParty, list, language }: StopWords, stop: Inv
 
 /** `undefined` for a cause that the pages do not know. */
 export function causeText(words: StopWords, refusal: Refusal): string | undefined {
-  const { message, invoice, reason, values } = refusal
+  const { invoice, reason, values } = refusal
   if (invoice !== undefined && `stop_${invoice.reason}` in en) return stopText(words, invoice)
   const { language } = words
   const texts = Object.entries(CAUSE_TEXTS).find(([one]) => one === reason)?.[1]
-  return texts === undefined
-    ? translatedCause(message, CAUSES, language)
-    : translatorOf({ en: texts[0], zh: texts[1] }, language)(language, values)
+  return texts && translatorOf({ en: texts[0], zh: texts[1] }, language)(language, values)
 }
