@@ -92,12 +92,12 @@ describe('the file of a list', () => {
     ['bank-b,5,cny,a,b', 'more than 4 cells'],
     ['bank-b,5,cny,"a\nbank-c,6,cny,b"', 'quote that is not closed'],
   ])('has a damaged row in %j', (content, damage) => {
-    expect(read(content).rows[0]?.damage).toContain(damage)
+    expect(read(content).rows[0]?.damage?.message).toContain(damage)
   })
 
   it('takes a number after an amount as its reference, once the columns are named', () => {
     const content = Buffer.from('to,amount,memo\nbank-b,100,001')
-    expect(read(content).rows[0]?.damage).toContain('comma has split it')
+    expect(read(content).rows[0]?.damage?.message).toContain('comma has split it')
     const [row] = readList(content, { columns: 'receiver=A,amount=B' }).rows
     expect(row).toMatchObject({ amount: '100', reference: '001', damage: undefined })
   })

@@ -166,10 +166,6 @@ export const LIST_REFUSALS = {
     'SERVICE_INVALID_REQUEST',
     'line {line} has the same serial number "{cell}"; correct one, or add --columns ignore=COLUMN',
   ],
-  struckInvoice: [
-    'SERVICE_INVALID_REQUEST',
-    'the cell of its invoice is partly struck through; remove the struck text',
-  ],
   questionMark: [
     'SERVICE_INVALID_REQUEST',
     '"?" in the reference "{cell}" may stand for a lost character; save the original as "CSV UTF-8", or remove a real question mark',
@@ -273,7 +269,7 @@ export const LIST_REFUSALS = {
     'SERVICE_INVALID_REQUEST',
     '--continue: that list is not the one of --batch; remove one of the two options',
   ],
-  noListAccount: ['SERVICE_NOT_FOUND', 'the service has no account "{account}"'],
+  noListAccount: ['SERVICE_NOT_FOUND', 'the service has no account "{name}"'],
   refusedRows: ['SERVICE_INVALID_REQUEST', 'nothing was paid; correct {rows}{shown}'],
   doubtfulList: ['SERVICE_REFUSED', 'nothing was paid, because {cause}'],
   unfundedList: ['SERVICE_REFUSED', 'nothing was paid, because the balance of {asset} is too low'],

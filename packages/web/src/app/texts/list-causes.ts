@@ -4,6 +4,8 @@
  */
 import type { ListReason } from '@bcos-ts/service/internal'
 import type { CauseTexts } from '../state/causes.ts'
+import { codeText } from './code-causes.ts'
+import { PAYMENT_TEXTS } from './payment-causes.ts'
 
 const SAVE_AS = [
   'Save the file as “CSV UTF-8”, or as .xlsx without a password.',
@@ -66,10 +68,11 @@ const STRUCK = [
   'The cell {cell} has struck text. Remove the row, or that text or format.',
   '单元格 {cell} 带有删除线。请删除该行或划掉的文字，或去掉删除线。',
 ] as const
-const RELOAD = [
-  'This request does not fit the list. Reload the page.',
-  '此请求与清单不符，请刷新页面。',
+const OTHER_FORMAT = [
+  'The format of the cell {cell} does not show it clearly. Choose another one.',
+  '单元格 {cell} 的格式无法明确显示其内容，请改用其他格式。',
 ] as const
+const ofCode = (code: string) => [codeText(code, 'en'), codeText(code, 'zh')] as const
 
 /** These are mended in the fields that the page of a list folds away. */
 const FIELD_TEXTS = {
@@ -207,10 +210,6 @@ export const LIST_TEXTS: CauseTexts<ListReason> = {
     'A reference or a serial number can have {max} characters.',
     '备注或流水号最多 {max} 个字符。',
   ],
-  struckInvoice: [
-    'This row has struck text. Remove the row, or that text or format.',
-    '该行带有删除线。请删除该行或划掉的文字，或去掉删除线。',
-  ],
   questionMark: [
     'The question mark in “{cell}” may stand for a lost character. Save the original as “CSV UTF-8”, or remove a real question mark.',
     '“{cell}”中的问号可能代表丢失的字符。请将原文件另存为“CSV UTF-8”；如果确为问号，请将其删除。',
@@ -228,19 +227,13 @@ export const LIST_TEXTS: CauseTexts<ListReason> = {
     'The amount “{cell}” has too many decimals. {asset} has {decimals}.',
     '金额“{cell}”的小数位过多，{asset} 只有 {decimals} 位小数。',
   ],
-  hugeTypedAmount: [
-    'The amount “{cell}” is more than {asset} can count.',
-    '金额“{cell}”超出了 {asset} 的上限。',
-  ],
+  hugeTypedAmount: ['The amount “{cell}” is too large.', '金额“{cell}”太大。'],
   emptyBatchName: ['The name of the list is empty.', '清单名称为空。'],
-  repeatWithoutName: [
-    'To pay these rows again, give the list a name.',
-    '如需再次支付这些行，请为清单命名。',
-  ],
+  repeatWithoutName: ofCode('SERVICE_INVALID_REQUEST'),
   noListToContinue: OTHER_LIST,
   listOfOtherAccount: OTHER_LIST,
   listOfOtherName: OTHER_LIST,
-  noListAccount: ['Your organisation has no account “{account}”.', '本机构没有账户“{account}”。'],
+  noListAccount: PAYMENT_TEXTS.noOwnAccount,
   refusedRows: CHANGED,
   doubtfulList: CHANGED,
   unfundedList: LOW_BALANCE,
@@ -259,14 +252,11 @@ export const LIST_TEXTS: CauseTexts<ListReason> = {
     'Some rows of this list are not paid. Its page has the causes.',
     '此清单有部分行未能支付，原因见清单页面。',
   ],
-  manyUnfinishedRows: [
-    'Your unfinished lists can have {max} rows. Wait until one has ended.',
-    '未完成的清单最多共有 {max} 行。请等待其中一份结束。',
-  ],
-  listsStopped: ['The service has stopped. Try again later.', '服务已停止，请稍后重试。'],
-  keyOfOtherList: RELOAD,
-  cursorOfOtherList: RELOAD,
-  noSuchBatch: ['There is no such list.', '没有这份清单。'],
+  manyUnfinishedRows: ofCode('SERVICE_BUSY'),
+  listsStopped: ofCode('SERVICE_UNAVAILABLE'),
+  keyOfOtherList: ofCode('SERVICE_KEY_REUSED'),
+  cursorOfOtherList: ofCode('SERVICE_INVALID_REQUEST'),
+  noSuchBatch: ofCode('SERVICE_NOT_FOUND'),
   errorCell: [
     'The cell {cell} shows an error. Correct its formula.',
     '单元格 {cell} 显示错误，请更正其公式。',
@@ -284,27 +274,18 @@ export const LIST_TEXTS: CauseTexts<ListReason> = {
   struckCell: STRUCK,
   partlyStruckCell: STRUCK,
   ruledCell: [
-    'A conditional format can strike through or change the cell {cell}. Remove the rows that are not owed, and then that rule.',
-    '条件格式可能划掉或改变单元格 {cell}。请先删除无需支付的行，再删除该规则。',
+    'The cell {cell} has a conditional format. Remove the rows that are not owed, and then that format.',
+    '单元格 {cell} 带有条件格式。请先删除无需支付的行，再删除该格式。',
   ],
-  invisibleValue: [
-    'The format of the cell {cell} hides its value. Empty it, or choose the format General.',
-    '单元格 {cell} 的格式隐藏了它的值。请清空，或改为“常规”格式。',
-  ],
+  invisibleValue: OTHER_FORMAT,
   dateCell: [
-    'The cell {cell} is a date. Choose the format General for an amount or Text for an invoice number, and type it again.',
-    '单元格 {cell} 是日期。金额请改为“常规”格式，发票号码请改为“文本”格式，再重新输入。',
+    'The cell {cell} is a date. Give it the format Text, and enter it again.',
+    '单元格 {cell} 是日期。请设为文本格式，并重新录入。',
   ],
-  unclearFormat: [
-    'Computers show the format of the cell {cell} differently. Choose another one.',
-    '单元格 {cell} 的格式在不同电脑上显示不同，请改用其他格式。',
-  ],
-  roundedCell: [
-    'The cell {cell} has lost digits. Choose the format Text, and type it again.',
-    '单元格 {cell} 丢失了部分数字。请改为“文本”格式，再重新输入。',
-  ],
+  unclearFormat: OTHER_FORMAT,
+  roundedCell: LOST_DIGITS,
   otherAmountShown: [
-    'The cell {cell} shows another number than it stores. Round it with a formula, or choose a plain number format with all decimals.',
-    '单元格 {cell} 显示的数字与保存的不同。请用公式舍入，或改用显示全部小数位的普通数字格式。',
+    'The cell {cell} shows another number than it stores. Round it, or give it a format that shows all digits.',
+    '单元格 {cell} 显示的数字与保存的不同。请舍入，或设为能显示全部数字的格式。',
   ],
 }
