@@ -179,7 +179,10 @@ export const ListCheck: z.ZodType<Api.ListCheck> = named(
           named(
             'ListColumn',
             'A column whose header is not the name of its role.',
-            z.object({ header: z.string(), role: z.string() }),
+            z.object({
+              header: z.string(),
+              role: z.enum(['receiver', 'amount', 'asset', 'reference', 'serial', 'invoice']),
+            }),
           ),
         ),
         unreadColumns: list(z.string()),

@@ -157,7 +157,10 @@ export interface ListRefusal
 /** How a file was read. `notes` has the same as sentences. */
 export interface ListLayout {
   /** The columns whose header is not the name of their role. */
-  readonly read: readonly { readonly header: string; readonly role: string }[]
+  readonly read: readonly {
+    readonly header: string
+    readonly role: 'receiver' | 'amount' | 'asset' | 'reference' | 'serial' | 'invoice'
+  }[]
   readonly unreadColumns: readonly string[]
   readonly unreadLines: readonly number[]
   /** The lines with totals or counts, with which the rows agree. */

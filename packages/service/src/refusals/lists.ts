@@ -40,11 +40,7 @@ export const LIST_REFUSALS = {
     'SERVICE_INVALID_REQUEST',
     'the workbook is damaged ({detail}); open it, and save it as "CSV UTF-8"',
   ],
-  largeWorkbook: [
-    'SERVICE_INVALID_REQUEST',
-    'a workbook can have {max} MiB when it is unpacked; save the sheet as "CSV UTF-8"',
-  ],
-  manySheets: ['SERVICE_INVALID_REQUEST', 'a workbook can have {max} sheets'],
+  largeWorkbook: ['SERVICE_INVALID_REQUEST', 'a workbook can have {max} {unit}'],
   largeSheet: ['SERVICE_INVALID_REQUEST', 'a sheet can use {lines} lines and {columns} columns'],
   unclearSheet: ['SERVICE_INVALID_REQUEST', 'name one of its sheets with --sheet: {sheets}'],
   // Its columns, titles and totals
@@ -257,18 +253,7 @@ export const LIST_REFUSALS = {
     'SERVICE_INVALID_REQUEST',
     'repeatsRows: it needs the name of the new list in batch',
   ],
-  noListToContinue: [
-    'SERVICE_INVALID_REQUEST',
-    '--continue: there is no such list; without this option, the command names the choices',
-  ],
-  listOfOtherAccount: [
-    'SERVICE_INVALID_REQUEST',
-    '--continue: that list needs --account {account}',
-  ],
-  listOfOtherName: [
-    'SERVICE_INVALID_REQUEST',
-    '--continue: that list is not the one of --batch; remove one of the two options',
-  ],
+  notContinuable: ['SERVICE_INVALID_REQUEST', '--continue: {cause}'],
   noListAccount: ['SERVICE_NOT_FOUND', 'the service has no account "{name}"'],
   refusedRows: ['SERVICE_INVALID_REQUEST', 'nothing was paid; correct {rows}{shown}'],
   doubtfulList: ['SERVICE_REFUSED', 'nothing was paid, because {cause}'],

@@ -17,10 +17,8 @@ export const ROLES = ['receiver', 'amount', 'asset', 'reference', 'serial', 'inv
 export function notesOf(layout: ListCheck['layout'], language: Language): readonly string[] {
   if (layout === undefined) return []
   const l = TRANSLATORS[language]
-  const read = layout.read.flatMap(({ header, role }) =>
-    ROLES.filter((one) => one === role).map((one) =>
-      l('columnAs', { header: `"${header}"`, role: l(`role_${one}`) }),
-    ),
+  const read = layout.read.map(({ header, role }) =>
+    l('columnAs', { header: `"${header}"`, role: l(`role_${role}`) }),
   )
   const unread = [
     ...layout.unreadColumns.map((name) => `"${name}"`),
