@@ -8,10 +8,14 @@ import { INVOICE_REFUSALS } from './invoices.ts'
 import { LIST_REFUSALS } from './lists.ts'
 import { PAYMENT_REFUSALS } from './payments.ts'
 
+/** The reasons about invoices and offers. */
 export type InvoiceReason = keyof typeof INVOICE_REFUSALS
+/** The reasons about payment lists. */
 export type ListReason = keyof typeof LIST_REFUSALS
+/** The reasons about payments, approvals, transfers and statements. */
 export type PaymentReason = keyof typeof PAYMENT_REFUSALS
 type Refusals = typeof INVOICE_REFUSALS & typeof LIST_REFUSALS & typeof PAYMENT_REFUSALS
+/** Every reason of a refusal. */
 export type Reason = keyof Refusals
 
 type NamesIn<TText> = TText extends `${string}{${infer TName}}${infer TRest}`
