@@ -94,7 +94,7 @@ export const MISTAKES: readonly Mistake[] = [
   },
   {
     name: 'service: a used idempotency key accepts another request',
-    file: 'packages/service/src/operations/request-identity.ts',
+    file: 'packages/service/src/store/request-identity.ts',
     correct: 'JSON.stringify([kind, request, uploadDigest], sorted)',
     wrong: 'JSON.stringify([kind, { ...request, amount: undefined }, uploadDigest], sorted)',
     foundBy: 'packages/service/test/once.test.ts',

@@ -12,7 +12,7 @@ import { withKeys } from '@bcos-ts/protocol/internal/ini'
 import { HttpServer } from '@bcos-ts/rpc/http'
 import { Client, generateAccount, httpTransport } from '@bcos-ts/sdk'
 import { expect, it, onTestFinished } from 'vitest'
-import { SHIPPED } from '../../service/src/business/shipped-data.ts'
+import { SHIPPED } from '../../service/src/chain/shipped-data.ts'
 import { bcosTs } from './support.ts'
 
 const LOST_KEY = fromHex('0256b328b30c8bf5839e24058747879408bdb36241dc9c2e7c619faa12b2920967')

@@ -4,7 +4,7 @@ import { compileContract, INCLUDED_FOLDER, sourcesOfFile } from '@bcos-ts/solidi
 import { whyNoDatabaseServer } from '@bcos-ts/testing/servers'
 import { afterAll, describe, expect, it } from 'vitest'
 import { recoverEachSignatureOnce } from '../../sdk/test/known-signers.ts'
-import { SHIPPED } from '../../service/src/business/shipped-data.ts'
+import { SHIPPED } from '../../service/src/chain/shipped-data.ts'
 import { runPlan } from './bank/bank.ts'
 import {
   type AbiItem,

@@ -13,7 +13,7 @@ import { encodeAbi } from '@bcos-ts/protocol/abi'
 import { GROUP_MEMBERS_ADDRESS } from '@bcos-ts/protocol/internal'
 import { SUCCESSOR_CALL, SUCCESSORS_ADDRESS } from '@bcos-ts/protocol/internal/contracts'
 import { describe, expect, it } from 'vitest'
-import { SHIPPED } from '../../service/src/business/shipped-data.ts'
+import { SHIPPED } from '../../service/src/chain/shipped-data.ts'
 import { type Call, type Party, partyOf, setAccount, setMember, suites } from './closed-chain.ts'
 import { HiddenGroup } from './hidden-group.ts'
 

@@ -1,5 +1,5 @@
-import type { ActionScope } from './business/action.ts'
-import type { Freshness } from './business/freshness.ts'
+import type { ActionScope } from './chain/action.ts'
+import type { Freshness } from './chain/freshness.ts'
 import type { Lists } from './lists/lists.ts'
 import type { OperationStore } from './operations/operation-store.ts'
 import type { Operations } from './operations/operations.ts'

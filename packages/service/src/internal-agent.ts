@@ -12,8 +12,8 @@ import {
   systemTimers,
 } from '@bcos-ts/common/internal'
 import { memberPath } from '@bcos-ts/shell/internal'
-import { Connection } from './business/connection.ts'
 import type { AnyCall, Greeting, RunningService } from './call.ts'
+import { Connection } from './chain/connection.ts'
 import { LINK_ACCOUNT, type ServiceInit } from './host.ts'
 import { shareService } from './open.ts'
 import { Service } from './service.ts'

@@ -4,12 +4,12 @@
  */
 import * as commands from './commands/index.ts'
 
-export { type ApiCaller, HttpApi } from './api/http.ts'
-export { openApiDocument } from './api/openapi.ts'
+export { type ApiCaller, HttpApi } from './requests/http.ts'
+export { openApiDocument } from './requests/openapi.ts'
 export { API_PATH } from './api/routes.ts'
 export type * from './api/list-types.ts'
 export type * from './api/types.ts'
-export { moneyText } from './business/amounts.ts'
+export { moneyText } from './chain/amounts.ts'
 export type { Vote } from './call.ts'
 export { ServiceClient } from './client.ts'
 export type { EmergencyParts } from './emergency/emergency.ts'
@@ -23,11 +23,11 @@ export type { InvoiceFlags } from './commands/invoices.ts'
 export type { MemberContext } from './commands/member-context.ts'
 /** The commands of a member. */
 export { commands }
-export type { DecimalMark } from './business/typed-amount.ts'
+export type { DecimalMark } from './chain/typed-amount.ts'
 /** Exported for tests, which patch this class to delay the payments of a payment list. */
 export { Operations } from './operations/operations.ts'
 export { restoreJournal } from './operations/restore-journal.ts'
-export { encryptJournal } from './store/encrypt-journal.ts'
+export { encryptJournal } from './operations/encrypt-journal.ts'
 export type {
   Explanation,
   InvoiceReason,

@@ -2,7 +2,7 @@ import { isBcosError } from '@bcos-ts/common'
 import { Client, Documents, type OpenDocument } from '@bcos-ts/sdk'
 import { localTransport } from '@bcos-ts/sdk/internal'
 import { localTokenOf } from '@bcos-ts/shell/internal'
-import { findGroup } from './business/group-names.ts'
+import { findGroup } from './chain/group-names.ts'
 import { refuse } from './errors.ts'
 import type { ServiceInit } from './host.ts'
 

@@ -4,9 +4,9 @@
  * @module
  */
 import { every, type Logger, messageOf } from '@bcos-ts/common/internal'
-import type { Connection } from './business/connection.ts'
-import { prepareMember, publishViewingKeys } from './business/new-assets.ts'
-import { Tidying } from './business/tidying.ts'
+import type { Connection } from './chain/connection.ts'
+import { prepareMember, publishViewingKeys } from './chain/new-assets.ts'
+import { Tidying } from './offers/tidying.ts'
 
 const PERIOD_MS = 2000
 /**

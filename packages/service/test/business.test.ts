@@ -14,7 +14,7 @@ import {
 } from '@bcos-ts/sdk/internal'
 import { compileText } from '@bcos-ts/solidity'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { SHIPPED } from '../src/business/shipped-data.ts'
+import { SHIPPED } from '../src/chain/shipped-data.ts'
 import type { ServiceClient } from '../src/internal.ts'
 import { compileShipped } from './compile-contracts.ts'
 import { GROUP as group, type Members, startMembers } from './members.ts'

@@ -2,9 +2,9 @@ import { cpSync, mkdirSync, readdirSync, renameSync, writeFileSync } from 'node:
 import { dirname, join } from 'node:path'
 import { expect, it } from 'vitest'
 import { createTestMember } from '../../shell/test/encrypted-member.ts'
+import { encryptJournal } from '../src/operations/encrypt-journal.ts'
 import { InvoiceIndex } from '../src/operations/invoice-index.ts'
 import { openMigratedJournal } from '../src/operations/migrate-journal.ts'
-import { encryptJournal } from '../src/store/encrypt-journal.ts'
 import { below, Journal } from '../src/store/journal.ts'
 import { journalFixture, readRaw, writeRaw } from './raw-journal.ts'
 

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { assertExactNumbers } from '../src/api/exact-numbers.ts'
+import { assertExactNumbers } from '../src/requests/exact-numbers.ts'
 
 it.each([
   '202701051200000001',

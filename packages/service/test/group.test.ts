@@ -1,8 +1,8 @@
 import { recordOf } from '@bcos-ts/common/internal'
 import { afterAll, beforeAll, expect, it } from 'vitest'
-import { Connection } from '../src/business/connection.ts'
-import type { Group } from '../src/business/group.ts'
-import { findShared } from '../src/business/shipped.ts'
+import { Connection } from '../src/chain/connection.ts'
+import type { Group } from '../src/chain/group.ts'
+import { findShared } from '../src/chain/shipped.ts'
 import { type Members, startMembers } from './members.ts'
 import { write } from './support.ts'
 

@@ -6,8 +6,9 @@ import { selectorOf } from '@bcos-ts/protocol/abi'
 import { accountOf, httpTransport, type NativeCall, Permission } from '@bcos-ts/sdk'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { deployer } from '../../node/test/memory-chain.ts'
-import { Connection } from '../src/business/connection.ts'
-import { ensureShared } from '../src/business/shipped.ts'
+import { Connection } from '../src/chain/connection.ts'
+import { foldedNumber } from '../src/chain/invoice-numbers.ts'
+import { ensureShared } from '../src/chain/shipped.ts'
 import {
   commands,
   type Operation,
@@ -17,7 +18,6 @@ import {
 } from '../src/internal.ts'
 import { claimOf } from '../src/invoices/claims.ts'
 import { deliveryOf, expiryAfter } from '../src/invoices/deliveries.ts'
-import { foldedNumber } from '../src/invoices/numbers.ts'
 import { blindingOf, keptKey, openTerms, sealTerms } from '../src/invoices/sealed-terms.ts'
 import STORED from './invoice-terms-v1.json' with { type: 'json' }
 import { GROUP as group, type Members, startMembers } from './members.ts'

@@ -1,6 +1,6 @@
 import { Buffer } from 'node:buffer'
 import { describe, expect, it } from 'vitest'
-import { typedUnits } from '../src/business/typed-amount.ts'
+import { typedUnits } from '../src/chain/typed-amount.ts'
 import { readList } from '../src/lists/reading/file.ts'
 
 const CNY = { name: 'cny', decimals: 2, isHidden: true }

@@ -11,7 +11,7 @@ import {
   LOCAL_ACTOR,
   ServiceClient,
 } from '@bcos-ts/service/internal'
-import { digestOf } from '../../../service/src/digest.ts'
+import { digestOf } from '../../../service/src/store/digest.ts'
 import { cancelLatest, interruptedAfter, runCommand } from '../../../service/test/run-command.ts'
 import type { NetworkInit } from './network.ts'
 import type { ServiceAction } from './plan.ts'

@@ -17,7 +17,7 @@ import {
 } from '@bcos-ts/privacy'
 import { encodeAbi } from '@bcos-ts/protocol/abi'
 import { Governance, NativeContract } from '@bcos-ts/sdk'
-import { SHIPPED } from '../../../service/src/business/shipped-data.ts'
+import { SHIPPED } from '../../../service/src/chain/shipped-data.ts'
 import type { Books } from './books.ts'
 import type { Report } from './findings.ts'
 import type { Network } from './network.ts'

@@ -14,7 +14,7 @@ import {
   UsageError,
 } from '@bcos-ts/shell/internal/client'
 import type { Operation } from '../api/types.ts'
-import { partyText } from '../business/party-text.ts'
+import { partyText } from '../chain/party-text.ts'
 import { OWNER_ONLY } from '../store/files.ts'
 import { counted, partyName, safe } from '../text.ts'
 import {

@@ -4,8 +4,8 @@
  */
 import { askYesNo, EXIT_FAILURE, isTty, UsageError } from '@bcos-ts/shell/internal/client'
 import type { Operation, Receivable } from '../api/types.ts'
-import { moneyText } from '../business/amounts.ts'
-import { partyText } from '../business/party-text.ts'
+import { moneyText } from '../chain/amounts.ts'
+import { partyText } from '../chain/party-text.ts'
 import { owedText, termsText } from '../invoices/terms-text.ts'
 import { partyName, safe } from '../text.ts'
 import { prepareDocument, saveDocument, sentText } from './documents.ts'

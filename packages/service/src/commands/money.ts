@@ -4,9 +4,9 @@
  */
 import { foldedName } from '@bcos-ts/sdk/internal/text'
 import type { Operation, Party } from '../api/types.ts'
-import { amountText, moneyText } from '../business/amounts.ts'
-import { partyText } from '../business/party-text.ts'
-import { type DecimalMark, requestMoney, typedUnits } from '../business/typed-amount.ts'
+import { amountText, moneyText } from '../chain/amounts.ts'
+import { partyText } from '../chain/party-text.ts'
+import { type DecimalMark, requestMoney, typedUnits } from '../chain/typed-amount.ts'
 import { refuse } from '../errors.ts'
 import { MAIN } from '../host.ts'
 import { labelsOf, noteOf } from '../statements/notes.ts'

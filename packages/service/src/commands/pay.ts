@@ -4,7 +4,7 @@
  */
 import { askYesNo, isTty } from '@bcos-ts/shell/internal/client'
 import type { Operation, Receivable } from '../api/types.ts'
-import { moneyText } from '../business/amounts.ts'
+import { moneyText } from '../chain/amounts.ts'
 import { operationOf, problemOf } from '../errors.ts'
 import { partyName, safe } from '../text.ts'
 import { mentionsText, owedIn, receivableOf, repaidText, repayQuestion, typed } from './invoices.ts'

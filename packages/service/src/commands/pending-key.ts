@@ -8,8 +8,8 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { removeFile } from '@bcos-ts/common/internal/files'
 import { memberPath } from '@bcos-ts/shell/internal/client'
-import { digestOf } from '../digest.ts'
 import { fail } from '../errors.ts'
+import { digestOf } from '../store/digest.ts'
 import { createDurably } from '../store/files.ts'
 
 const KEY = /^command-[\da-f-]{36}$/

@@ -2,8 +2,8 @@
  * The commands that give money back to its issuer, and show the issuer what it owes.
  * @module
  */
-import { moneyText } from '../business/amounts.ts'
-import { partyText } from '../business/party-text.ts'
+import { moneyText } from '../chain/amounts.ts'
+import { partyText } from '../chain/party-text.ts'
 import { type MemberContext, readPages, showList, signerOf, timeText } from './member-context.ts'
 import { moneyIn, moneyOf, type TypedMoney } from './money.ts'
 import { perform } from './perform.ts'

@@ -11,7 +11,7 @@ import {
   UnwritableFileError,
 } from '@bcos-ts/shell/internal/client'
 import type { Holding, Statement, StatementRequest } from '../api/types.ts'
-import { moneyText } from '../business/amounts.ts'
+import { moneyText } from '../chain/amounts.ts'
 import { statementFile, wholeStatement } from '../statements/files.ts'
 import { labelsOf, noteOf, otherPartyOf, inFlightText } from '../statements/notes.ts'
 import { OWNER_ONLY } from '../store/files.ts'
@@ -112,7 +112,7 @@ function printTable(
 
 /** Validates `--currency`. The schemas are imported here, so that a command without this option need not load them. */
 async function checkCurrency(currency: string): Promise<void> {
-  const { checked } = await import('../api/checked.ts')
+  const { checked } = await import('../requests/checked.ts')
   const { FORMAT_PARAMETERS } = await import('../api/statement-schemas.ts')
   checked(FORMAT_PARAMETERS.currency, currency, '--currency')
 }

@@ -4,8 +4,8 @@
  */
 import { UsageError } from '@bcos-ts/shell/internal/client'
 import type { Offer } from '../api/types.ts'
-import { moneyText } from '../business/amounts.ts'
-import { partyText } from '../business/party-text.ts'
+import { moneyText } from '../chain/amounts.ts'
+import { partyText } from '../chain/party-text.ts'
 import { refuse } from '../errors.ts'
 import { owedText } from '../invoices/terms-text.ts'
 import { counted, partyName, safe } from '../text.ts'

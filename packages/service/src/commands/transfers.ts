@@ -6,13 +6,13 @@
 import { sleep } from '@bcos-ts/common/internal'
 import { EXIT_OK, UsageError } from '@bcos-ts/shell/internal/client'
 import type { Operation, Transfer } from '../api/types.ts'
-import { moneyText } from '../business/amounts.ts'
-import { findGroup } from '../business/group-names.ts'
-import { partyText } from '../business/party-text.ts'
+import { moneyText } from '../chain/amounts.ts'
+import { findGroup } from '../chain/group-names.ts'
+import { partyText } from '../chain/party-text.ts'
+import { REASONS, transferText } from '../chain/transfer-texts.ts'
 import { problemOf, refuse } from '../errors.ts'
 import { LINK_ACCOUNT } from '../host.ts'
 import { partyName, safe } from '../text.ts'
-import { REASONS, transferText } from '../transfers/texts.ts'
 import {
   type MemberContext,
   readPages,

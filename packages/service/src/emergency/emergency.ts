@@ -4,8 +4,8 @@
  * @module
  */
 import { isBcosError } from '@bcos-ts/common'
-import { Connection } from '../business/connection.ts'
-import type { Group } from '../business/group.ts'
+import { Connection } from '../chain/connection.ts'
+import type { Group } from '../chain/group.ts'
 import { fail } from '../errors.ts'
 import type { NamedMember, ServiceInit } from '../host.ts'
 import { safe } from '../text.ts'

@@ -5,9 +5,9 @@
  * @module
  */
 import { changeGuardDoubts, readGuardDoubts } from '@bcos-ts/shell/internal'
-import type { Connection } from '../business/connection.ts'
-import type { Group } from '../business/group.ts'
 import type { PreviousFolderState } from '../call.ts'
+import type { Connection } from '../chain/connection.ts'
+import type { Group } from '../chain/group.ts'
 import { fail } from '../errors.ts'
 import type { Marks } from '../operations/marks.ts'
 import { MAIN } from '../store/keys.ts'

@@ -12,9 +12,9 @@ import {
   memberPath,
   readGuardDoubts,
 } from '@bcos-ts/shell/internal'
-import type { Connection } from '../business/connection.ts'
 import { Cache } from '../cache.ts'
 import type { GuardsReview } from '../call.ts'
+import type { Connection } from '../chain/connection.ts'
 import { fail } from '../errors.ts'
 import { type Actor, type GuardsInLog, type GuardsVersion, LOCAL_ACTOR } from '../host.ts'
 import { shownRule } from '../operations/approval.ts'

@@ -5,14 +5,20 @@
  * @module
  */
 import type { Terms } from '../api/types.ts'
-import type { ActionScope, InvoicePayment } from '../business/action.ts'
-import { unitsOf } from '../business/amounts.ts'
-import { assetIdOf, hiddenNameIn } from '../business/asset-claims.ts'
-import type { Debt } from '../business/group-memory.ts'
+import type { ActionScope, InvoicePayment } from '../chain/action.ts'
+import { unitsOf } from '../chain/amounts.ts'
+import { assetIdOf, hiddenNameIn } from '../chain/asset-claims.ts'
+import type { Debt } from '../chain/group-memory.ts'
+import {
+  foldedNumber,
+  isDistinctive,
+  namedNumberOf,
+  namingTextsOf,
+  numbersIn,
+} from '../chain/invoice-numbers.ts'
+import { type FreeText, matcherOf, receivablesWith } from '../chain/number-index.ts'
 import { refuse } from '../errors.ts'
 import { debtsNamedIn, findDebt, membersOf, ownDebts } from './debts.ts'
-import { type FreeText, matcherOf, receivablesWith } from './number-index.ts'
-import { foldedNumber, isDistinctive, namedNumberOf, namingTextsOf, numbersIn } from './numbers.ts'
 import { findRecord, type InvoiceRecord, isAhead, recordOf } from './record.ts'
 import { stop } from './stops.ts'
 import { largestFor, sumFor, unitsFor } from './sums.ts'

@@ -5,8 +5,8 @@
  * @module
  */
 import type { SigningAccount } from '@bcos-ts/sdk'
-import type { Group } from '../business/group.ts'
-import { findShared } from '../business/shipped.ts'
+import type { Group } from '../chain/group.ts'
+import { findShared } from '../chain/shipped.ts'
 import { refuse, unlessRefused } from '../errors.ts'
 
 export const CONFIRMED = 'Confirmed(uint256,address)'

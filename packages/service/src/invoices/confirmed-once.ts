@@ -6,15 +6,15 @@
  */
 import { createHash, hash } from 'node:crypto'
 import { everyItem } from '@bcos-ts/sdk'
-import type { Step, StoredOperation } from '../business/action.ts'
-import { findContent, findDocument, isOwnDocument } from '../business/documents.ts'
-import type { InvoiceIdentity } from '../business/group-memory.ts'
-import type { Group } from '../business/group.ts'
-import { memberOf } from '../business/parties.ts'
+import type { Step, StoredOperation } from '../chain/action.ts'
+import { findContent, findDocument, isOwnDocument } from '../chain/documents.ts'
+import type { InvoiceIdentity } from '../chain/group-memory.ts'
+import type { Group } from '../chain/group.ts'
+import { foldedNumber } from '../chain/invoice-numbers.ts'
+import { memberOf } from '../chain/parties.ts'
 import { fail, refuse, unlessOutage } from '../errors.ts'
 import { padded } from '../store/journal.ts'
 import { type Claim, claimOf, CONFIRMED, invoiceContracts } from './claims.ts'
-import { foldedNumber } from './numbers.ts'
 import { findTerms } from './sealed-terms.ts'
 
 /**

@@ -5,15 +5,11 @@
  */
 import { foldedName } from '@bcos-ts/sdk/internal/audit'
 import type { Terms } from '../api/types.ts'
-import type { Scope, ScopeWithStore } from '../business/action.ts'
-import { amountText } from '../business/amounts.ts'
-import type { Debt, DebtReading, Debts, OpenClaim } from '../business/group-memory.ts'
-import type { Group } from '../business/group.ts'
-import { isAddress } from '../business/parties.ts'
-import { findShared } from '../business/shipped.ts'
-import { unlessOutage } from '../errors.ts'
-import { type Claim, findClaim } from './claims.ts'
-import { receivablesSoldBy } from './former-owners.ts'
+import type { Scope, ScopeWithStore } from '../chain/action.ts'
+import { amountText } from '../chain/amounts.ts'
+import type { Debt, DebtReading, Debts, OpenClaim } from '../chain/group-memory.ts'
+import type { Group } from '../chain/group.ts'
+import { foldedNumber } from '../chain/invoice-numbers.ts'
 import {
   addNumber,
   digitTraitsOf,
@@ -22,8 +18,12 @@ import {
   NumbersInMemory,
   receivablesNamedIn,
   receivablesWith,
-} from './number-index.ts'
-import { foldedNumber } from './numbers.ts'
+} from '../chain/number-index.ts'
+import { isAddress } from '../chain/parties.ts'
+import { findShared } from '../chain/shipped.ts'
+import { unlessOutage } from '../errors.ts'
+import { type Claim, findClaim } from './claims.ts'
+import { receivablesSoldBy } from './former-owners.ts'
 import { ownOpenClaims } from './open-claims.ts'
 import { knownTerms } from './sealed-terms.ts'
 

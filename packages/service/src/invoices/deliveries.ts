@@ -6,8 +6,8 @@
 import { equalBytes } from '@bcos-ts/common'
 import type { HiddenDelivery } from '@bcos-ts/privacy'
 import { encodeTerms, offerExpiry, type StoredOffer } from '@bcos-ts/privacy/internal'
-import type { Group } from '../business/group.ts'
-import { findShared } from '../business/shipped.ts'
+import type { Group } from '../chain/group.ts'
+import { findShared } from '../chain/shipped.ts'
 import { refuse, unlessOutage } from '../errors.ts'
 import { type Claim, claimOf } from './claims.ts'
 

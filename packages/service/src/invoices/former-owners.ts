@@ -1,8 +1,8 @@
 import { everyItem } from '@bcos-ts/sdk'
 import { foldedName } from '@bcos-ts/sdk/internal/audit'
-import type { Group } from '../business/group.ts'
-import { isAddress } from '../business/parties.ts'
-import { findShared } from '../business/shipped.ts'
+import type { Group } from '../chain/group.ts'
+import { isAddress } from '../chain/parties.ts'
+import { findShared } from '../chain/shipped.ts'
 
 const TRANSFER = 'Transfer(address,address,uint256)'
 

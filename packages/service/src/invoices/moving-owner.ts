@@ -6,9 +6,9 @@
  */
 import { isBcosError, messageOf } from '@bcos-ts/common/internal'
 import type { HiddenOffer } from '@bcos-ts/privacy'
-import type { Step } from '../business/action.ts'
-import type { KnownAsset } from '../business/names.ts'
-import { madeOffers } from '../business/open-offers.ts'
+import type { Step } from '../chain/action.ts'
+import type { KnownAsset } from '../chain/names.ts'
+import { madeOffers } from '../chain/open-offers.ts'
 import { refuse } from '../errors.ts'
 import type { Claim } from './claims.ts'
 import { subjectOf } from './deliveries.ts'

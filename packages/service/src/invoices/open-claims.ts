@@ -6,9 +6,9 @@
 import { isBcosError } from '@bcos-ts/common'
 import { until } from '@bcos-ts/common/internal'
 import { everyItem } from '@bcos-ts/sdk'
-import type { ScopeWithNotes } from '../business/action.ts'
-import type { OpenClaim, OpenClaims } from '../business/group-memory.ts'
-import type { Group } from '../business/group.ts'
+import type { ScopeWithNotes } from '../chain/action.ts'
+import type { OpenClaim, OpenClaims } from '../chain/group-memory.ts'
+import type { Group } from '../chain/group.ts'
 import { ServiceError } from '../errors.ts'
 import { claimCount, findClaim, invoiceContracts, isOpenFor } from './claims.ts'
 

@@ -3,11 +3,11 @@
  * has not arrived, or it was cancelled or rejected before it was paid in full.
  * @module
  */
-import type { ScopeWithStore, StoredPayment } from '../business/action.ts'
-import { amountText } from '../business/amounts.ts'
-import type { Debt } from '../business/group-memory.ts'
+import type { ScopeWithStore, StoredPayment } from '../chain/action.ts'
+import { amountText } from '../chain/amounts.ts'
+import type { Debt } from '../chain/group-memory.ts'
+import { foldedNumber, namedNumberOf } from '../chain/invoice-numbers.ts'
 import { debtsWithNumber, findDebt, membersOf } from './debts.ts'
-import { foldedNumber, namedNumberOf } from './numbers.ts'
 import { sumFor } from './sums.ts'
 
 /** A page ends after this many payments have been read, even if it is not full. */

@@ -4,12 +4,12 @@
  * @module
  */
 import type { InvoiceChoice, InvoiceStop, InvoiceStopReason } from '../api/types.ts'
-import type { InvoicePayment } from '../business/action.ts'
-import { moneyText } from '../business/amounts.ts'
-import { hiddenNameIn } from '../business/asset-claims.ts'
-import type { Debt } from '../business/group-memory.ts'
+import type { InvoicePayment } from '../chain/action.ts'
+import { moneyText } from '../chain/amounts.ts'
+import { hiddenNameIn } from '../chain/asset-claims.ts'
+import type { Debt } from '../chain/group-memory.ts'
 import { ServiceError } from '../errors.ts'
-import { isListRow } from '../lists/keys.ts'
+import { isListRow } from '../store/row-keys.ts'
 import { type InvoiceRecord, sumsOf } from './record.ts'
 import { unitsFor } from './sums.ts'
 import { NEW_INVOICES, restAdvice, termsText } from './terms-text.ts'

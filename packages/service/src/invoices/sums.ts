@@ -1,8 +1,8 @@
 import { parseAmount } from '@bcos-ts/sdk/internal'
 import type { Terms } from '../api/types.ts'
-import type { InvoicePayment } from '../business/action.ts'
-import type { Debt } from '../business/group-memory.ts'
-import { shortNameIn } from '../business/names.ts'
+import type { InvoicePayment } from '../chain/action.ts'
+import type { Debt } from '../chain/group-memory.ts'
+import { shortNameIn } from '../chain/names.ts'
 
 /**
  * Returns the amount of a payment in the smallest unit of the invoice's asset, or 0 if it is in another asset. Assets

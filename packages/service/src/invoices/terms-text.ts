@@ -1,5 +1,5 @@
 import type { Receivable, Terms } from '../api/types.ts'
-import { moneyText } from '../business/amounts.ts'
+import { moneyText } from '../chain/amounts.ts'
 
 /** Formats the number, amount and due date of an invoice for the end of a sentence. Empty for an invoice without terms. */
 export function termsText({

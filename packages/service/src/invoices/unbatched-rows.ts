@@ -4,8 +4,8 @@
  * rows from its migration, a backup or the chain, and each is compared once with the invoices that are open then.
  * @module
  */
-import type { ScopeWithStore, StoredPayment } from '../business/action.ts'
-import type { Debt } from '../business/group-memory.ts'
+import type { ScopeWithStore, StoredPayment } from '../chain/action.ts'
+import type { Debt } from '../chain/group-memory.ts'
 import { ownDebts } from './debts.ts'
 
 /** Returns an unbatched row that may have paid this invoice: it has the invoice's amount, and names no invoice. */

@@ -3,11 +3,11 @@
  * @module
  */
 import type { ListCheck, ListRequest, ListTotal } from '../api/list-types.ts'
-import type { ActionScope } from '../business/action.ts'
-import { amountText, unitsOf } from '../business/amounts.ts'
-import { digestOf } from '../digest.ts'
+import type { ActionScope } from '../chain/action.ts'
+import { amountText, unitsOf } from '../chain/amounts.ts'
 import { MAIN } from '../host.ts'
 import { allowanceFor } from '../operations/approval.ts'
+import { digestOf } from '../store/digest.ts'
 import type { StoredRow } from './batch-store.ts'
 import type { Batch } from './batch.ts'
 import { decide, type Decision } from './decision.ts'

@@ -5,10 +5,10 @@
  */
 import { groupBy } from '@bcos-ts/common/internal'
 import type { ListStop } from '../api/list-types.ts'
+import { isStableSerial } from '../store/row-keys.ts'
 import type { Comparison, Conflict } from './comparison.ts'
 import { type Entry, RECENT_MS } from './entries.ts'
 import type { History } from './history.ts'
-import { isStableSerial } from './keys.ts'
 import { isLegacyPayment } from './legacy/keys.ts'
 import { type ListedFile, type Row, shortDigest } from './listed-file.ts'
 import { sameOrNew, rejectionOf } from './rejections.ts'

@@ -5,13 +5,13 @@
  */
 import type { EarlierPayment } from '../api/list-types.ts'
 import type { Terms } from '../api/types.ts'
-import { shortNameIn } from '../business/names.ts'
+import { shortNameIn } from '../chain/names.ts'
 import { MAIN } from '../host.ts'
 import type { OperationRecord } from '../operations/record.ts'
-import { bareAsset } from '../operations/request-identity.ts'
+import { bareAsset } from '../store/request-identity.ts'
+import { comparable, listedTerms } from '../store/row-keys.ts'
 import { partyName } from '../text.ts'
 import type { StoredRow } from './batch-store.ts'
-import { comparable, listedTerms } from './keys.ts'
 import { isLegacyPayment } from './legacy/keys.ts'
 import { meaningOf } from './references.ts'
 

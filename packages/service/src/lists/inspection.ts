@@ -4,8 +4,8 @@
  * @module
  */
 import { groupBy } from '@bcos-ts/common/internal'
-import type { Scope } from '../business/action.ts'
-import { amountText, moneyText } from '../business/amounts.ts'
+import type { Scope } from '../chain/action.ts'
+import { amountText, moneyText } from '../chain/amounts.ts'
 import { problemOf, refusal, refuse } from '../errors.ts'
 import type { Batch } from './batch.ts'
 import { traitsOf } from './entries.ts'

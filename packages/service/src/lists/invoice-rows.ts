@@ -6,13 +6,13 @@
 import { isBcosError } from '@bcos-ts/common'
 import type { ListRefusal, ListRow } from '../api/list-types.ts'
 import type { Terms } from '../api/types.ts'
-import type { ActionScope, InvoicePayment } from '../business/action.ts'
+import type { ActionScope, InvoicePayment } from '../chain/action.ts'
+import { foldedNumber } from '../chain/invoice-numbers.ts'
 import { problemOf } from '../errors.ts'
 import { checkPayment } from '../invoices/check.ts'
-import { foldedNumber } from '../invoices/numbers.ts'
 import { Slices } from '../operations/slices.ts'
+import { isStableSerial } from '../store/row-keys.ts'
 import type { RowOrder } from './batch-store.ts'
-import { isStableSerial } from './keys.ts'
 import type { Row } from './listed-file.ts'
 
 export type Meaning =

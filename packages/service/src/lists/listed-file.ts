@@ -6,11 +6,11 @@ import { parse } from 'node:path'
 import { groupBy } from '@bcos-ts/common/internal'
 import { foldedName } from '@bcos-ts/sdk/internal/text'
 import type { ListRequest } from '../api/list-types.ts'
-import { digestOf } from '../digest.ts'
 import { mapInSlices } from '../operations/slices.ts'
+import { digestOf } from '../store/digest.ts'
+import { contentOf, isStableSerial } from '../store/row-keys.ts'
 import { type Traits, traitsOf } from './entries.ts'
 import { otherReadingsOf, type RowReading } from './garbled.ts'
-import { contentOf, isStableSerial } from './keys.ts'
 import { type ListedPayment, withTexts } from './reading/payments.ts'
 
 export const ID_LENGTH = 12

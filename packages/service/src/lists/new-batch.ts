@@ -5,15 +5,15 @@
  */
 import { assert } from '@bcos-ts/common'
 import type { ListTotal } from '../api/list-types.ts'
-import { moneyText } from '../business/amounts.ts'
-import { digestOf } from '../digest.ts'
+import { moneyText } from '../chain/amounts.ts'
 import type { Actor } from '../host.ts'
 import { MAIN } from '../host.ts'
 import type { OperationRecord } from '../operations/record.ts'
+import { digestOf } from '../store/digest.ts'
+import { isStableSerial } from '../store/row-keys.ts'
 import { counted, safe } from '../text.ts'
 import { type BatchRecord, outcomeOf, type StoredRow } from './batch-store.ts'
 import type { Checked } from './check.ts'
-import { isStableSerial } from './keys.ts'
 
 /** Finds an existing batch (a stored order to pay a payment list) that is paying exactly this file, or has paid all of it. */
 export function batchWithSameRows({ file, decision, replaced }: Checked): BatchRecord | undefined {

@@ -4,12 +4,12 @@
  * @module
  */
 import type { Terms } from '../api/types.ts'
-import type { ActionScope } from '../business/action.ts'
+import type { ActionScope } from '../chain/action.ts'
+import { linkAccountsOf } from '../chain/links.ts'
 import { MAIN } from '../host.ts'
 import type { OperationStore } from '../operations/operation-store.ts'
 import type { OperationRecord } from '../operations/record.ts'
 import { mapInSlices } from '../operations/slices.ts'
-import { linkAccountsOf } from '../transfers/links.ts'
 import { type Entry, entryOf, isSingle, traitsOf } from './entries.ts'
 
 export interface RecentPayments {

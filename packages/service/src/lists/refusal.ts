@@ -11,7 +11,7 @@ import type {
   ListDoubt,
   ListStop,
 } from '../api/list-types.ts'
-import { moneyText } from '../business/amounts.ts'
+import { moneyText } from '../chain/amounts.ts'
 import { refuse, ServiceError } from '../errors.ts'
 import { MAIN } from '../host.ts'
 import { explain, type Explanation } from '../refusals/reasons.ts'

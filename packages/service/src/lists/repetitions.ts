@@ -3,11 +3,11 @@
  * @module
  */
 import { groupBy } from '@bcos-ts/common/internal'
+import { comparable, isStableSerial } from '../store/row-keys.ts'
 import type { Comparison, Conflict } from './comparison.ts'
 import { type Entry, isSingle, SAME_DAY_MS, traitsOf } from './entries.ts'
 import { garbledPaymentFinder } from './garbled.ts'
 import type { History } from './history.ts'
-import { comparable, isStableSerial } from './keys.ts'
 import { isLegacyPayment } from './legacy/keys.ts'
 import { legacyDebtOf, misreadPaymentFinder } from './legacy/matching.ts'
 import type { Row } from './listed-file.ts'

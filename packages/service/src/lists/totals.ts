@@ -3,14 +3,14 @@
  * @module
  */
 import type { ListRow, ListTotal } from '../api/list-types.ts'
-import type { Scope } from '../business/action.ts'
-import { amountText, unitsOf } from '../business/amounts.ts'
-import { listBalances } from '../business/balances.ts'
-import { auditorOf } from '../business/money.ts'
-import type { KnownAsset } from '../business/names.ts'
-import { partyText } from '../business/party-text.ts'
+import type { Scope } from '../chain/action.ts'
+import { amountText, unitsOf } from '../chain/amounts.ts'
+import { auditorOf } from '../chain/money.ts'
+import type { KnownAsset } from '../chain/names.ts'
+import { partyText } from '../chain/party-text.ts'
 import { refuse, ServiceError } from '../errors.ts'
 import { MAIN } from '../host.ts'
+import { listBalances } from '../payments/balances.ts'
 import type { ListedFile } from './listed-file.ts'
 
 /** An asset in which a payment list pays. `id` is the `asset` value in the payment requests of its rows. */

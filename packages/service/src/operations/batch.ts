@@ -4,8 +4,8 @@
  */
 import type { Operation, PaymentBatch } from '../api/types.ts'
 import { fail, operationOf, problemOf, ServiceError } from '../errors.ts'
+import { bareKey } from '../store/request-identity.ts'
 import type { CheckedSubmission, Operations } from './operations.ts'
-import { bareKey } from './request-identity.ts'
 import type { Submission } from './submission.ts'
 
 /** Starts the payments only if all are valid, and waits for their outcomes. A failure is thrown only once every outcome is known. */

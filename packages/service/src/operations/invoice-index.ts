@@ -6,8 +6,6 @@
 import { SerialQueue } from '@bcos-ts/common/internal'
 import { foldedName } from '@bcos-ts/sdk/internal/audit'
 import type { Terms } from '../api/types.ts'
-import { isAddress } from '../business/parties.ts'
-import { addNumber, keysOf, type NumberEntry, type NumberStore } from '../invoices/number-index.ts'
 import {
   foldedNumber,
   joinedDigits,
@@ -16,9 +14,11 @@ import {
   namingTextsOf,
   searchTermOf,
   searchTermsIn,
-} from '../invoices/numbers.ts'
-import { isUnbatchedRow } from '../lists/keys.ts'
+} from '../chain/invoice-numbers.ts'
+import { addNumber, keysOf, type NumberEntry, type NumberStore } from '../chain/number-index.ts'
+import { isAddress } from '../chain/parties.ts'
 import { below, type Change, type Journal } from '../store/journal.ts'
+import { isUnbatchedRow } from '../store/row-keys.ts'
 import { mayTakeEffect, type OperationRecord } from './record.ts'
 
 type Indexed = Pick<OperationRecord, 'id' | 'terms'> & { readonly kind: string }

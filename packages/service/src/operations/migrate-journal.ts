@@ -4,8 +4,8 @@
  * @module
  */
 import { systemClock } from '@bcos-ts/common'
-import { isUnbatchedRow } from '../lists/keys.ts'
 import { below, type Change, Journal, MIGRATION } from '../store/journal.ts'
+import { isUnbatchedRow } from '../store/row-keys.ts'
 import { OperationStore } from './operation-store.ts'
 import type { OperationRecord } from './record.ts'
 

@@ -7,10 +7,10 @@
  */
 import { rmSync } from 'node:fs'
 import type { Clock } from '@bcos-ts/common'
-import { ListIndex } from '../lists/list-index.ts'
 import { below, type Change, type Journal, type KeyRange, padded } from '../store/journal.ts'
 import { IdFilter } from './id-filter.ts'
 import { InvoiceIndex } from './invoice-index.ts'
+import { ListIndex } from './list-index.ts'
 import { endsOnlyInBlock, isFinished, type OperationRecord } from './record.ts'
 
 /**

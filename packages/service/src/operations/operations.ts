@@ -6,11 +6,12 @@
 import { KeyedQueue, messageOf, sleep } from '@bcos-ts/common/internal'
 import type { Kind, Operation, Page } from '../api/types.ts'
 import type { Vote } from '../call.ts'
+import { groupsWithLinkAccount } from '../chain/links.ts'
 import { fail, problemOf, refuse, ServiceError } from '../errors.ts'
 import { type Actor, LINK_ACCOUNT, SERVICE_ACTOR } from '../host.ts'
 import { explain, type Explanation } from '../refusals/reasons.ts'
+import { bareKey, digestOf, spellingsOf } from '../store/request-identity.ts'
 import type { StoredRule } from '../store/settings.ts'
-import { groupsWithLinkAccount } from '../transfers/links.ts'
 import { allowanceFor, isListed } from './approval.ts'
 import {
   approvalOf,
@@ -28,7 +29,6 @@ import {
   type OperationRecord,
   shownOperation,
 } from './record.ts'
-import { bareKey, digestOf, spellingsOf } from './request-identity.ts'
 import { Runner, type RunnerParts } from './runner.ts'
 import { Scanner } from './scanner.ts'
 import { Slices } from './slices.ts'

@@ -18,9 +18,9 @@ import {
 import type { LinkablePayment, LinkOutcome } from '@bcos-ts/privacy/internal'
 import { Transaction } from '@bcos-ts/protocol'
 import { isNeverCommitted, type NeverCommitted, type SigningAccount } from '@bcos-ts/sdk'
-import type { Action, Plan, Step } from '../business/action.ts'
-import { planLink } from '../business/chained-payments.ts'
+import type { Action, Plan, Step } from '../chain/action.ts'
 import { problemOf, refuse, ServiceError, unlessOutage } from '../errors.ts'
+import { planLink } from '../payments/chained-payments.ts'
 import { MAIN } from '../store/keys.ts'
 import { BLOCKS_AHEAD } from './operation-store.ts'
 import {

@@ -13,7 +13,7 @@ import {
   reasonOf,
   type TransactionReceipt,
 } from '@bcos-ts/sdk/internal'
-import type { ActionScope } from '../business/action.ts'
+import type { ActionScope } from '../chain/action.ts'
 import { fail, problemOf, refusal, unlessOutage } from '../errors.ts'
 import type { Settings } from '../store/settings.ts'
 import { countedAgain } from './approval.ts'

@@ -6,7 +6,7 @@ import { Buffer } from 'node:buffer'
 import { randomInt } from 'node:crypto'
 import { to0x } from '@bcos-ts/common'
 import { Transaction } from '@bcos-ts/protocol'
-import type { Group } from '../business/group.ts'
+import type { Group } from '../chain/group.ts'
 import type { SignedBytes } from './step.ts'
 
 /** The gas limit and the gas price of the service's transactions. */

@@ -4,9 +4,9 @@
  */
 import { recordOf } from '@bcos-ts/common/internal'
 import type { Kind, Operation, Requests } from '../api/types.ts'
-import type { ActionScope, Payload } from '../business/action.ts'
-import { assertAuditorIsAccepted } from '../business/money.ts'
-import type { KnownAsset } from '../business/names.ts'
+import type { ActionScope, Payload } from '../chain/action.ts'
+import { assertAuditorIsAccepted } from '../chain/money.ts'
+import type { KnownAsset } from '../chain/names.ts'
 import { refuse } from '../errors.ts'
 import type { Actor } from '../host.ts'
 import type { StoredRule } from '../store/settings.ts'

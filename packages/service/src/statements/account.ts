@@ -5,9 +5,9 @@
  */
 import { foldedName } from '@bcos-ts/sdk/internal/audit'
 import type { StatementRequest } from '../api/types.ts'
-import type { Group } from '../business/group.ts'
-import { isAddress } from '../business/parties.ts'
-import { successionOf } from '../business/successors.ts'
+import type { Group } from '../chain/group.ts'
+import { isAddress } from '../chain/parties.ts'
+import { successionOf } from '../chain/successors.ts'
 import { refuse } from '../errors.ts'
 import { MAIN } from '../store/keys.ts'
 

@@ -5,8 +5,8 @@
 import { hash } from 'node:crypto'
 import { parseAmount } from '@bcos-ts/sdk/internal/text'
 import type { Movement, Statement } from '../api/types.ts'
-import { amountText } from '../business/amounts.ts'
-import { partyText } from '../business/party-text.ts'
+import { amountText } from '../chain/amounts.ts'
+import { partyText } from '../chain/party-text.ts'
 import { fail, refuse } from '../errors.ts'
 import { labelsOf, noteOf, otherPartyOf, inFlightText } from './notes.ts'
 

@@ -4,7 +4,7 @@
  */
 import { csvHead, csvLine, csvText } from '@bcos-ts/common/internal'
 import type { Holding, Statement, StatementFormat } from '../api/types.ts'
-import { partyText } from '../business/party-text.ts'
+import { partyText } from '../chain/party-text.ts'
 import { fail } from '../errors.ts'
 import { camtOf } from './camt.ts'
 import { noteOf, otherPartyOf, inFlightText } from './notes.ts'

@@ -1,7 +1,7 @@
 import type { Movement, PaidInvoice, Transfer } from '../api/types.ts'
-import { moneyText } from '../business/amounts.ts'
-import { partyText } from '../business/party-text.ts'
-import { partText } from '../transfers/texts.ts'
+import { moneyText } from '../chain/amounts.ts'
+import { partyText } from '../chain/party-text.ts'
+import { partText } from '../chain/transfer-texts.ts'
 
 const PROBLEMS = {
   invalid: 'the payer has attached an invalid reference',

@@ -4,7 +4,7 @@
  */
 import { fromHex, isBcosError, recordOf, to0x } from '@bcos-ts/common/internal'
 import { CallFailedError, type NativeCall, NativeContract } from '@bcos-ts/sdk/internal'
-import type { Group } from '../business/group.ts'
+import type { Group } from '../chain/group.ts'
 import { ServiceError } from '../errors.ts'
 
 const UNKNOWN_METHOD = -32_601

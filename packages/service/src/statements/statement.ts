@@ -6,19 +6,19 @@ import { hash } from 'node:crypto'
 import type { IndexedTransfer } from '@bcos-ts/protocol/internal/ports'
 import { lastBlockAt, timeOfBlock } from '@bcos-ts/sdk/internal'
 import type { Api, Holding, Movement, Statement } from '../api/types.ts'
-import { amountText, moneyText } from '../business/amounts.ts'
-import { assetIdOf } from '../business/asset-claims.ts'
-import { shownAsset } from '../business/balances.ts'
-import type { KnownAsset } from '../business/names.ts'
+import { amountText, moneyText } from '../chain/amounts.ts'
+import { assetIdOf } from '../chain/asset-claims.ts'
+import { isLinkAccount } from '../chain/links.ts'
+import type { KnownAsset } from '../chain/names.ts'
+import { fail, refuse } from '../errors.ts'
+import { shownAsset } from '../payments/balances.ts'
 import {
   assetIdIn,
   gapsOf,
   PaymentReader,
   type ScopeWithOperations,
-} from '../business/payment-reader.ts'
-import { fail, refuse } from '../errors.ts'
+} from '../payments/payment-reader.ts'
 import { inFlightAt } from '../transfers/in-flight.ts'
-import { isLinkAccount } from '../transfers/links.ts'
 import { findAccount } from './account.ts'
 import { balanceAt, type Books, refuseUnreadable } from './holdings.ts'
 import { type Blocks, type Lock, locksOf } from './locks.ts'

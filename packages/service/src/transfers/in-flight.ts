@@ -5,12 +5,8 @@
  */
 import { everyItem } from '@bcos-ts/sdk'
 import type { Message, Transfer } from '../api/types.ts'
-import type { Scope } from '../business/action.ts'
-import { assetIdOf } from '../business/asset-claims.ts'
-import type { KnownAsset } from '../business/names.ts'
-import { memberOf } from '../business/parties.ts'
-import { assetIdIn, PaymentReader } from '../business/payment-reader.ts'
-import { unlessOutage } from '../errors.ts'
+import type { Scope } from '../chain/action.ts'
+import { assetIdOf } from '../chain/asset-claims.ts'
 import {
   correctionOf,
   type Link,
@@ -19,7 +15,12 @@ import {
   TRANSFER_ENDED,
   linkAt,
   readReport,
-} from './links.ts'
+} from '../chain/links.ts'
+import type { KnownAsset } from '../chain/names.ts'
+import { memberOf } from '../chain/parties.ts'
+import { transferText } from '../chain/transfer-texts.ts'
+import { unlessOutage } from '../errors.ts'
+import { assetIdIn, PaymentReader } from '../payments/payment-reader.ts'
 import {
   findPart,
   indexedPaymentsOf,
@@ -28,7 +29,6 @@ import {
   shownTransfer,
   type TransferScope,
 } from './status.ts'
-import { transferText } from './texts.ts'
 
 interface Holder extends Scope {
   readonly asset: KnownAsset

@@ -4,14 +4,14 @@
  * @module
  */
 import type { ReturnReason, Terms, TransferTerms } from '../api/types.ts'
-import type { Scope } from '../business/action.ts'
-import { assetIdOf } from '../business/asset-claims.ts'
-import { auditorOf } from '../business/money.ts'
-import { referenceTerms } from '../business/references.ts'
-import { successionOf } from '../business/successors.ts'
+import type { Scope } from '../chain/action.ts'
+import { assetIdOf } from '../chain/asset-claims.ts'
+import { type CurrentLink, openLinksOf } from '../chain/links.ts'
+import { auditorOf } from '../chain/money.ts'
+import { referenceTerms } from '../chain/references.ts'
+import { successionOf } from '../chain/successors.ts'
 import { refuse, unlessOutage } from '../errors.ts'
 import { LINK_ACCOUNT } from '../host.ts'
-import { type CurrentLink, openLinksOf } from './links.ts'
 import type { PartPayment } from './status.ts'
 
 type PayoutTerms = Terms & { readonly transfer: TransferTerms }

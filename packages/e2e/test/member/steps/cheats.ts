@@ -16,7 +16,7 @@ import {
 import type { Party } from '@bcos-ts/service/internal'
 import { WEB_ROLES } from '@bcos-ts/web/internal'
 import { readAnswer } from '../../../../sdk/src/transports/json-rpc.ts'
-import { SHIPPED } from '../../../../service/src/business/shipped-data.ts'
+import { SHIPPED } from '../../../../service/src/chain/shipped-data.ts'
 import { LIMIT, type Name } from '../model.ts'
 import { listOf } from '../orders.ts'
 import {

@@ -5,7 +5,7 @@
 import { groupBy } from '@bcos-ts/common/internal'
 import { EXIT_FAILURE, EXIT_OK, tableOf } from '@bcos-ts/shell/internal/client'
 import type { ListBatch, ListCheck, ListRow, ListTotal, RowStatus } from '../../api/list-types.ts'
-import { moneyText } from '../../business/amounts.ts'
+import { moneyText } from '../../chain/amounts.ts'
 import { SHOWN_MAX } from '../../lists/refusal.ts'
 import { counted, safe } from '../../text.ts'
 import { type MemberContext, show, signerOf, timeText } from '../member-context.ts'

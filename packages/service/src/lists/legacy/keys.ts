@@ -4,7 +4,7 @@
  * @module
  */
 import type { Terms } from '../../api/types.ts'
-import { contentOf, isListRow, type RowContent } from '../keys.ts'
+import { contentOf, isListRow, type RowContent } from '../../store/row-keys.ts'
 import type { LegacyReading } from './reading.ts'
 
 /**

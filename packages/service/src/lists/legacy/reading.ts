@@ -5,7 +5,7 @@
  */
 import { parseAmount } from '@bcos-ts/sdk/internal/text'
 import type { Asset, Requests } from '../../api/types.ts'
-import { readingsOf, requestMoney } from '../../business/typed-amount.ts'
+import { readingsOf, requestMoney } from '../../chain/typed-amount.ts'
 import { partyName } from '../../text.ts'
 import { withoutUnits } from '../reading/words.ts'
 

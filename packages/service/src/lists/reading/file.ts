@@ -3,7 +3,7 @@
  * @module
  */
 import type { ListLayout } from '../../api/list-types.ts'
-import type { DecimalMark } from '../../business/typed-amount.ts'
+import type { DecimalMark } from '../../chain/typed-amount.ts'
 import { refuse } from '../../errors.ts'
 import { explain, type Explanation } from '../../refusals/reasons.ts'
 import { type LegacyCells, legacyCellsOf } from '../legacy/reading.ts'

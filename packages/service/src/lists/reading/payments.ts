@@ -7,19 +7,19 @@ import { Buffer } from 'node:buffer'
 import { isBcosError } from '@bcos-ts/common/internal'
 import type { ListCheck, ListRefusal, ListRequest } from '../../api/list-types.ts'
 import type { Asset, Party, Requests } from '../../api/types.ts'
+import { hasLostDigits } from '../../chain/invoice-numbers.ts'
 import {
   codesOf,
   type DecimalMark,
   isSignOf,
   requestMoney,
   parsedUnits,
-} from '../../business/typed-amount.ts'
-import { digestOf } from '../../digest.ts'
+} from '../../chain/typed-amount.ts'
 import { problemOf, refuse, ServiceError } from '../../errors.ts'
-import { hasLostDigits } from '../../invoices/numbers.ts'
 import { explain, type Explanation } from '../../refusals/reasons.ts'
+import { digestOf } from '../../store/digest.ts'
+import { comparable, isStableSerial } from '../../store/row-keys.ts'
 import { partyName, safe } from '../../text.ts'
-import { comparable, isStableSerial } from '../keys.ts'
 import { type LegacyReading, legacyReadingOf } from '../legacy/reading.ts'
 import { type FileRow, type ListFile, openList } from './file.ts'
 import { isCheck, isTotalLabel, wrongTotals } from './totals.ts'

@@ -8,9 +8,9 @@ import { isBcosError, systemTimers } from '@bcos-ts/common'
 import { KeyedQueue } from '@bcos-ts/common/internal'
 import { findProgram } from '@bcos-ts/common/internal/files'
 import { Thread } from '@bcos-ts/common/internal/threads'
-import type { Scope } from '../../business/action.ts'
-import { listAssets, shownAsset } from '../../business/balances.ts'
+import type { Scope } from '../../chain/action.ts'
 import { refuse } from '../../errors.ts'
+import { listAssets, shownAsset } from '../../payments/balances.ts'
 import type { GroupNames, Reading, readPayments } from './payments.ts'
 
 const THREADS_MAX = 2

@@ -4,8 +4,8 @@
  */
 import type { ListRefusal } from '../../api/list-types.ts'
 import type { Asset } from '../../api/types.ts'
-import { amountText } from '../../business/amounts.ts'
-import { isSignOf, readingsOf } from '../../business/typed-amount.ts'
+import { amountText } from '../../chain/amounts.ts'
+import { isSignOf, readingsOf } from '../../chain/typed-amount.ts'
 import { refuse } from '../../errors.ts'
 import { explain, type Explanation } from '../../refusals/reasons.ts'
 import { roleOf } from './columns.ts'
