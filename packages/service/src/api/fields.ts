@@ -52,7 +52,7 @@ export const assetId: z.ZodOptional<z.ZodString> = z
   .optional()
 type Shape<T> = { readonly [TName in keyof T]-?: z.ZodOptional<z.ZodType<T[TName]>> }
 
-const CAUSE = {
+export const CAUSE: Shape<Api.Cause> = {
   reason: z
     .string()
     .describe('The cause for programs, such as lowBalance. Later releases add reasons.')

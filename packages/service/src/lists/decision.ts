@@ -7,7 +7,7 @@
  * @module
  */
 import type { ListStop } from '../api/list-types.ts'
-import { fail } from '../errors.ts'
+import { refuse } from '../errors.ts'
 import { MAIN } from '../host.ts'
 import { type BatchRecord, isUnfinished } from './batch-store.ts'
 import { compare, type Comparison, likeliest } from './comparison.ts'
@@ -53,7 +53,7 @@ export async function decide(history: History): Promise<Decision> {
   return { list: own, stop: await rejectionOfNew(history, own, begun) }
 }
 
-const refuse = (reason: string): never => fail('SERVICE_INVALID_REQUEST', `--continue: ${reason}`)
+const refuseOption = (cause: string): never => refuse('notContinuable', { cause })
 
 async function namedList(history: History): Promise<ListName> {
   const { own, continued, account = MAIN } = history.file
@@ -61,10 +61,10 @@ async function namedList(history: History): Promise<ListName> {
   if (id === own.id) return own
   const list =
     (await history.find(id)) ??
-    refuse('there is no such list; without this option, the command names the choices')
-  if (list.account !== account) refuse(`that list needs --account ${list.account}`)
+    refuseOption('there is no such list; without this option, the command names the choices')
+  if (list.account !== account) refuseOption(`that list needs --account ${list.account}`)
   if (own.batch !== '' && own.batch !== list.batch)
-    refuse('that list is not the one of --batch; remove one of the two options')
+    refuseOption('that list is not the one of --batch; remove one of the two options')
   return list
 }
 

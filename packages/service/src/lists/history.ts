@@ -6,8 +6,7 @@
 import { groupBy } from '@bcos-ts/common/internal'
 import { WAIT_SECONDS } from '../api/routes.ts'
 import { MAIN } from '../host.ts'
-import { LEGACY_LIST } from '../operations/list-index.ts'
-import { hintsOf } from '../operations/list-index.ts'
+import { hintsOf, LEGACY_LIST } from '../operations/list-index.ts'
 import type { OperationStore } from '../operations/operation-store.ts'
 import type { Operations } from '../operations/operations.ts'
 import { isFinished, mayTakeEffect, type OperationRecord } from '../operations/record.ts'
@@ -251,7 +250,8 @@ async function hintedBy(
   file: ListedFile,
 ): Promise<readonly OperationRecord[]> {
   const place = { ...file.own, file: file.name, edition: file.contentDigest, rows: 0, period: '' }
-  const hints = await mapInSlices(file.rows, (row) => {
+  const rows = file.rows.flatMap((row) => (row.unformatted ? [row, row.unformatted] : row))
+  const hints = await mapInSlices(rows, (row) => {
     const { request, serial, invoice } = row
     const terms = { ...request, list: { ...place, serial, invoice } }
     return [terms, ...legacyTermsOf(row)].flatMap(hintsOf)

@@ -8,7 +8,7 @@ import { amountText, unitsOf } from '../chain/amounts.ts'
 import { auditorOf } from '../chain/money.ts'
 import type { KnownAsset } from '../chain/names.ts'
 import { partyText } from '../chain/party-text.ts'
-import { fail } from '../errors.ts'
+import { refuse, ServiceError } from '../errors.ts'
 import { MAIN } from '../host.ts'
 import { listBalances } from '../payments/balances.ts'
 import type { ListedFile } from './listed-file.ts'
@@ -81,8 +81,8 @@ export async function balanceOf(
   assetId: string,
 ): Promise<bigint> {
   const found = (await listBalances(scope, assetId)).items.find((one) => one.account === account)
-  if (found === undefined && account !== MAIN)
-    fail('SERVICE_NOT_FOUND', `the service has no account "${account}"`)
-  if (found?.problem !== undefined) fail('SERVICE_REFUSED', found.problem)
+  if (found === undefined && account !== MAIN) refuse('noListAccount', { name: account })
+  if (found?.problem !== undefined)
+    throw new ServiceError('SERVICE_REFUSED', { ...found.cause, message: found.problem })
   return unitsOf(found?.amount ?? '0', asset)
 }

@@ -8,10 +8,14 @@ import { INVOICE_REFUSALS } from './invoices.ts'
 import { LIST_REFUSALS } from './lists.ts'
 import { PAYMENT_REFUSALS } from './payments.ts'
 
+/** The reasons about invoices and offers. */
 export type InvoiceReason = keyof typeof INVOICE_REFUSALS
+/** The reasons about payment lists. */
 export type ListReason = keyof typeof LIST_REFUSALS
+/** The reasons about payments, approvals, transfers and statements. */
 export type PaymentReason = keyof typeof PAYMENT_REFUSALS
 type Refusals = typeof INVOICE_REFUSALS & typeof LIST_REFUSALS & typeof PAYMENT_REFUSALS
+/** Every reason of a refusal. */
 export type Reason = keyof Refusals
 
 type NamesIn<TText> = TText extends `${string}{${infer TName}}${infer TRest}`
@@ -22,6 +26,12 @@ type ValueName<TReason extends Reason> = NamesIn<Refusals[TReason][1]>
 export type ValuesOf<TReason extends Reason> = [ValueName<TReason>] extends [never]
   ? []
   : [values: Readonly<Record<ValueName<TReason>, string | number | bigint | undefined>>]
+/** The reasons whose messages have exactly these values. */
+export type ReasonWith<TName> = {
+  [TReason in Reason]: [TName, ValueName<TReason>] extends [ValueName<TReason>, TName]
+    ? TReason
+    : never
+}[Reason]
 
 export const REFUSALS: Readonly<Record<Reason, readonly [ServiceErrorCode, string]>> = {
   ...INVOICE_REFUSALS,

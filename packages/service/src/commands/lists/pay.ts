@@ -6,10 +6,9 @@
 import { Buffer } from 'node:buffer'
 import { randomUUID } from 'node:crypto'
 import { basename } from 'node:path'
-import { isBcosError, messageOf } from '@bcos-ts/common/internal'
 import { askYesNo, EXIT_FAILURE, isTty, UsageError } from '@bcos-ts/shell/internal/client'
 import type { ListBatch, ListCheck, ListRequest, ListRow } from '../../api/list-types.ts'
-import { problemOf, refuse } from '../../errors.ts'
+import { problemOf, ServiceError } from '../../errors.ts'
 import { refusalIn } from '../../lists/refusal.ts'
 import { counted, safe } from '../../text.ts'
 import { requireAcceptedAuditor } from '../auditor.ts'
@@ -122,9 +121,9 @@ async function resultsOf(
 }
 
 function explain(error: unknown): never {
-  const [, option, reason] = /^(--continue): (.*)/s.exec(messageOf(error)) ?? []
-  throw isBcosError(error, 'SERVICE_INVALID_REQUEST') && option
-    ? new UsageError(option, safe(reason ?? ''))
+  const { reason, values } = problemOf(error)
+  throw reason === 'notContinuable'
+    ? new UsageError('--continue', safe(values?.['cause'] ?? ''))
     : error
 }
 
@@ -132,8 +131,8 @@ async function refuseList(context: MemberContext, file: string, check: ListCheck
   const { lines, summary, isAboutFile } = refusalIn(check)
   for (const line of lines) context.terminal.say(safe(line))
   await sayUnfinished(context, file, check)
-  if (isAboutFile) throw new UsageError(file, safe(summary))
-  return refuse('forOperator', { message: safe(summary) })
+  if (isAboutFile) throw new UsageError(file, safe(summary.message))
+  throw new ServiceError('SERVICE_REFUSED', { ...summary, message: safe(summary.message) })
 }
 
 /**

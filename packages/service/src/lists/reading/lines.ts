@@ -4,26 +4,35 @@
  */
 import { messageOf } from '@bcos-ts/common/internal'
 import { parse } from 'csv-parse/sync'
-import { isHeader, type NamedColumns, type Refuse, TITLES_MAX } from './columns.ts'
+import { refuse } from '../../errors.ts'
+import { explain, type Explanation, type ReasonWith } from '../../refusals/reasons.ts'
+import { type Column, isHeader, type NamedColumns, TITLES_MAX } from './columns.ts'
 
 const DELIMITERS = ['\t', ';', ',', '，', '|']
 
-/** What a workbook knows about a cell besides its text. */
+/** Why a cell of a workbook cannot be part of a payment. */
+export type CellFault = ReasonWith<'cell' | 'role'>
+
+/** What a workbook knows about a cell. */
 export interface CellFacts {
-  /** The number format, if the cell is a number. */
-  readonly format?: string | undefined
-  /** Why the stored text differs from what a person sees in the spreadsheet. */
-  readonly fault?: string | undefined
+  /** Its place, such as `B7`. */
+  readonly address: string
+  readonly shown: string
+  /** Its value without its format. */
+  readonly stored: string
+  readonly isNumber: boolean
+  readonly faultAs: (role: Column | 'invoice') => CellFault | undefined
 }
 
 export interface Line {
   readonly line: number
   readonly cells: readonly string[]
   /** Set if the line must not be paid as it was read, with the reason, such as an unclosed quote or a hidden row. */
-  readonly damage?: string | undefined
+  readonly damage?: Explanation | undefined
   /** The line of a text file, with its quotes. */
   readonly source?: string | undefined
-  readonly facts?: readonly (CellFacts | undefined)[] | undefined
+  /** The cells of a workbook, with holes for the empty ones. */
+  readonly facts?: readonly CellFacts[] | undefined
 }
 
 /** The non-empty lines of a file. `delimiter` is set only for a text file. */
@@ -33,12 +42,9 @@ export interface Sheet {
   readonly name?: string
 }
 
-export function textSheet(content: string, named: NamedColumns, refuse: Refuse): Sheet {
+export function textSheet(content: string, named: NamedColumns): Sheet {
   const all = content.replaceAll(/\r\n?/g, '\n').replace(/\n\cZ\s*$/, '')
-  if (/^PK\cC\cD|\0/.test(all))
-    refuse(
-      'this is not text; save it as "CSV UTF-8", or as .xlsx without a password; UTF-16 without a byte-order mark needs --encoding utf-16le',
-    )
+  if (/^PK\cC\cD|\0/.test(all)) refuse('binaryFile')
   const [declaration = '', declared] =
     /^"?sep=(.)"?[\t,;]*$/im.exec(all.split('\n', 1)[0] ?? '') ?? []
   const text = all.slice(declaration.length)
@@ -52,10 +58,10 @@ export function textSheet(content: string, named: NamedColumns, refuse: Refuse):
   // If the file neither declares a delimiter nor has a recognisable header, take the first delimiter character in the text.
   // The first cell is a receiver's name, which contains none, so that character must be the one that ends the cell.
   const delimiter = declared ?? ofHeader ?? /[\t;,，|]/.exec(top.join(''))?.[0] ?? ','
-  return { lines: linesOf(text, delimiter, refuse), delimiter }
+  return { lines: linesOf(text, delimiter), delimiter }
 }
 
-function linesOf(text: string, delimiter: string, refuse: Refuse): readonly Line[] {
+function linesOf(text: string, delimiter: string): readonly Line[] {
   const sources = text.split('\n')
   const lines: Line[] = []
   let line = 1
@@ -66,9 +72,7 @@ function linesOf(text: string, delimiter: string, refuse: Refuse): readonly Line
       .some((part) => part.includes(delimiter) && /\p{Nd}/u.test(part))
   const keep = (record: string[]): null => {
     const cells = record.map((cell) => unwrapped(cell))
-    const damage = record.some(hidesRow)
-      ? 'a quote that is not closed may hide the following lines; remove it, or the line break in its cell'
-      : undefined
+    const damage = record.some(hidesRow) ? explain('unclosedQuote') : undefined
     if (cells.some((cell) => cell !== ''))
       lines.push({ line, cells, damage, source: sources[line - 1] })
     line += record.join('').split('\n').length
@@ -78,7 +82,7 @@ function linesOf(text: string, delimiter: string, refuse: Refuse): readonly Line
     const leniency = { relax_column_count: true, relax_quotes: true, ltrim: true }
     parse(text, { delimiter, record_delimiter: '\n', on_record: keep, ...leniency })
   } catch (error) {
-    refuse(`line ${line} has damaged quotes: ${messageOf(error)}`)
+    refuse('damagedQuotes', { line, detail: messageOf(error) })
   }
   return lines
 }

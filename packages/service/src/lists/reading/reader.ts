@@ -9,7 +9,7 @@ import { KeyedQueue } from '@bcos-ts/common/internal'
 import { findProgram } from '@bcos-ts/common/internal/files'
 import { Thread } from '@bcos-ts/common/internal/threads'
 import type { Scope } from '../../chain/action.ts'
-import { fail } from '../../errors.ts'
+import { refuse } from '../../errors.ts'
 import { listAssets, shownAsset } from '../../payments/balances.ts'
 import type { GroupNames, Reading, readPayments } from './payments.ts'
 
@@ -57,10 +57,7 @@ export class ListReader {
       await thread.opened()
       return await thread.call('read', upload).catch((error: unknown) => {
         if (!isBcosError(error, 'THREAD_ENDED')) throw error
-        return fail(
-          'SERVICE_TOO_LARGE',
-          `the file needs too much memory, or more than ${DEADLINE_SECONDS} seconds; save its rows as "CSV UTF-8"`,
-        )
+        return refuse('costlyFile', { seconds: DEADLINE_SECONDS })
       })
     } finally {
       cancel()

@@ -1,10 +1,9 @@
 /**
- * The service words its causes in English, for the users of its commands. The pages recognise them by their words.
+ * The service words its causes in English, for the users of its commands. The pages recognise them by their reasons.
  * @module
  */
 import { BcosError, isBcosError, messageOf } from '@bcos-ts/common/internal'
 import type { Explanation, InvoiceStop } from '@bcos-ts/service/internal'
-import { type Language, translatorOf } from './translator.ts'
 
 /** Why something was not done. Only an answer of the service has a code. */
 export interface Refusal extends Explanation {
@@ -16,11 +15,6 @@ export interface Refusal extends Explanation {
 export type CauseTexts<TReason extends string> = Readonly<
   Record<TReason, readonly [en: string, zh: string]>
 >
-
-/** Each pattern has its text in both languages. The named groups of the pattern fill that text. */
-export type Causes = readonly (readonly [pattern: RegExp, en: string, zh: string])[]
-
-type Values = Readonly<Record<string, string>>
 
 /** An answer of the service that refuses a request. */
 export class RefusalError extends BcosError {
@@ -38,17 +32,4 @@ export function refusalOf(error: unknown): Refusal {
   const reason =
     error instanceof TypeError || error instanceof DOMException ? 'noAnswer' : undefined
   return { message: messageOf(error), code: isBcosError(error) ? error.code : undefined, reason }
-}
-
-/** `undefined` if no pattern fits. */
-export function translatedCause(
-  text: string,
-  causes: Causes,
-  language: Language,
-  reword = (values: Values): Values => values,
-): string | undefined {
-  const found = causes.find(([pattern]) => pattern.test(text))
-  if (found === undefined) return undefined
-  const [pattern, en, zh] = found
-  return translatorOf({ en, zh }, language)(language, reword(pattern.exec(text)?.groups ?? {}))
 }

@@ -12,14 +12,13 @@ import { Loading } from '../layout.tsx'
 import { causeText, namesCommand } from './cause-text.ts'
 import { useWords } from './words.ts'
 
-/** A page that has further causes passes its own `translation`. `fallback` stands for a cause that no page knows. */
-export function Cause(
-  props: Refusal & { readonly translation?: string | undefined; readonly fallback?: string },
-) {
+/** `fallback` stands for a cause that no page knows. */
+export function Cause(props: Refusal & { readonly fallback?: string }) {
   const words = useWords()
   const { b, user, language } = words
   const isAdministrator = useHasRole('administrator')
-  const { code, translation = causeText(words, props), fallback = codeText(code, language) } = props
+  const translation = causeText(words, props)
+  const { code, fallback = codeText(code, language) } = props
   // The message of a refusal for operators is what an administrator needs, so it stays at hand.
   if (translation !== undefined && !/forOperator$/i.test(props.reason ?? ''))
     return <p class="cause">{translation.replaceAll(COMMAND_USER, user)}</p>
