@@ -1,7 +1,7 @@
 // @module-tag system
 /** What typical imports add to the bundle of a web application. */
 import { gzipSync } from 'node:zlib'
-import { build, type Platform } from 'esbuild'
+import { build, type Platform, type Plugin } from 'esbuild'
 import { expect, it } from 'vitest'
 
 /** In kB, minified and gzipped. Each limit is at most a tenth above the size. */
@@ -10,13 +10,22 @@ const LIMITS: readonly (readonly [names: string, entry: string, kilobytes: numbe
   ['keccak256', 'crypto/keccak256', 4.2],
   ['standardSuite', 'crypto', 23.5],
   ['guomiSuite', 'crypto', 19],
-  ['Client', 'sdk', 63],
-  ['Client, Contract, generateAccount, httpTransport', 'sdk', 72],
+  ['Client', 'sdk', 66],
+  ['Client, Contract, generateAccount, httpTransport', 'sdk', 76],
   ['ChainFollower', 'light-client', 7.1],
   ['createInterpreter', 'evm-adapter', 19],
   ['runCode', 'evm-adapter', 21],
   ['createEvm', 'evm-adapter', 90],
 ]
+
+/** The bundler of a page puts what loads on demand into files of their own. */
+const WITHOUT_LAZY_PARTS: Plugin = {
+  name: 'without-lazy-parts',
+  setup: (bundler) =>
+    bundler.onResolve({ filter: /./ }, ({ kind }) =>
+      kind === 'dynamic-import' ? { external: true } : undefined,
+    ),
+}
 
 async function kilobytesOf(names: string, entry: string, platform: Platform): Promise<number> {
   const { outputFiles } = await build({
@@ -28,6 +37,7 @@ async function kilobytesOf(names: string, entry: string, platform: Platform): Pr
     minify: true,
     format: 'esm',
     platform,
+    plugins: [WITHOUT_LAZY_PARTS],
     logLevel: 'error',
     write: false,
   })

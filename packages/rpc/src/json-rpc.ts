@@ -120,8 +120,12 @@ export class JsonRpc {
     let given: JsonValue
     try {
       given = readJson(text)
-      if (Array.isArray(given) && (given.length === 0 || given.length > this.#batchMax))
-        throw new RpcError('RPC_INVALID_REQUEST')
+      if (Array.isArray(given) && given.length === 0) throw new RpcError('RPC_INVALID_REQUEST')
+      if (Array.isArray(given) && given.length > this.#batchMax)
+        throw new RpcError(
+          'RPC_INVALID_REQUEST',
+          `: a batch has at most ${this.#batchMax} requests`,
+        )
     } catch (error) {
       return `${this.#runner.fail({ dialect: '2.x', id: null, method: '' }, error)}\n`
     }

@@ -46,7 +46,10 @@ describe('requests as texts', () => {
     const good: unknown = JSON.parse(await rpc.handle(batch(1000), HTTP_CALLER))
     expect(good).toHaveLength(1000)
     const long: unknown = JSON.parse(await rpc.handle(batch(1001), HTTP_CALLER))
-    expect(long).toMatchObject({ error: { code: -32_600 }, id: null })
+    expect(long).toMatchObject({
+      error: { code: -32_600, message: expect.stringContaining('at most 1000 requests') },
+      id: null,
+    })
   })
 
   it('any text is answered with JSON-RPC', async () => {

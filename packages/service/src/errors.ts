@@ -64,7 +64,11 @@ export function operationsOf(error: unknown): readonly Operation[] | undefined {
   return typeof text === 'string' ? JSON.parse(text) : undefined
 }
 
-export function fail(code: ServiceErrorCode, message: string): never {
+/** A clerk must understand a refusal with one of these codes, so it needs a reason, and with that a Chinese text. */
+type CodeWithReason = `SERVICE_${'REFUSED' | 'NOT_FOUND' | 'NOT_READY' | 'FAILED'}`
+
+/** Throws for an outage, damaged data or a malformed request of a program. Pages show the text of its code. */
+export function fail(code: Exclude<ServiceErrorCode, CodeWithReason>, message: string): never {
   throw new ServiceError(code, message)
 }
 

@@ -30,7 +30,7 @@ import { isKind, mayTakeEffect } from './operations/record.ts'
 import { checkedCall } from './requests/checked-call.ts'
 import { makePrivateFolder, stampOf } from './store/files.ts'
 import { below, type Journal } from './store/journal.ts'
-import { isListRow } from './store/row-keys.ts'
+import { isListRow } from './store/list-rows.ts'
 import { Settings } from './store/settings.ts'
 import { getTransfer } from './transfers/status.ts'
 

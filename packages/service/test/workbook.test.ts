@@ -4,8 +4,8 @@ import { readFileSync } from 'node:fs'
 import { strFromU8, strToU8, unzipSync, zipSync } from 'fflate'
 import { describe, expect, it } from 'vitest'
 import type { Asset, Party } from '../src/api/types.ts'
+import { contentOf } from '../src/lists/keys.ts'
 import { readPayments } from '../src/lists/reading/payments.ts'
-import { contentOf } from '../src/store/row-keys.ts'
 import { type Extras, type TestCell, workbookOf } from './workbooks.ts'
 
 const cny = { name: 'cny', assetId: 'token:0x01', decimals: 2, isHidden: false } as Asset

@@ -2,9 +2,7 @@
 import { describe, expect, it } from 'vitest'
 import { InvoiceStop } from '../../service/src/api/fields.ts'
 import { serviceErrorGuide } from '../../service/src/error-guide.ts'
-import { LIST_REFUSALS } from '../../service/src/refusals/lists.ts'
-import { PAYMENT_REFUSALS } from '../../service/src/refusals/payments.ts'
-import { explain } from '../../service/src/refusals/reasons.ts'
+import { explain, REFUSALS } from '../../service/src/refusals/reasons.ts'
 import { causeText, namesCommand } from '../src/app/parts/business/cause-text.ts'
 import { type Language, translatorOf } from '../src/app/state/translator.ts'
 import { zh as businessZh } from '../src/app/texts/business-zh.ts'
@@ -45,7 +43,7 @@ const isUnfit = (text: string | undefined, language: Language): boolean =>
 describe.each(LANGUAGES)('in the language %s', (language) => {
   it('names in a text only values that its refusal has', () => {
     const texts = new Map(Object.entries(CAUSE_TEXTS))
-    for (const [reason, [, message]] of Object.entries({ ...PAYMENT_REFUSALS, ...LIST_REFUSALS }))
+    for (const [reason, [, message]] of Object.entries(REFUSALS))
       for (const name of texts.get(reason)![language === 'en' ? 0 : 1].match(/\{\w+\}/g) ?? [])
         expect(message, reason).toContain(name)
   })

@@ -5,7 +5,7 @@
  */
 import { groupBy } from '@bcos-ts/common/internal'
 import type { ListStop } from '../api/list-types.ts'
-import { isStableSerial } from '../store/row-keys.ts'
+import { isStableSerial } from '../store/list-rows.ts'
 import type { Comparison, Conflict } from './comparison.ts'
 import { type Entry, RECENT_MS } from './entries.ts'
 import type { History } from './history.ts'

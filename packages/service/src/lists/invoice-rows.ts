@@ -11,7 +11,7 @@ import { foldedNumber } from '../chain/invoice-numbers.ts'
 import { problemOf } from '../errors.ts'
 import { checkPayment } from '../invoices/check.ts'
 import { Slices } from '../operations/slices.ts'
-import { isStableSerial } from '../store/row-keys.ts'
+import { isStableSerial } from '../store/list-rows.ts'
 import type { RowOrder } from './batch-store.ts'
 import type { Row } from './listed-file.ts'
 

@@ -8,9 +8,10 @@ import { foldedName } from '@bcos-ts/sdk/internal/text'
 import type { ListRequest } from '../api/list-types.ts'
 import { mapInSlices } from '../operations/slices.ts'
 import { digestOf } from '../store/digest.ts'
-import { contentOf, isStableSerial } from '../store/row-keys.ts'
+import { isStableSerial } from '../store/list-rows.ts'
 import { type Traits, traitsOf } from './entries.ts'
 import { otherReadingsOf, type RowReading } from './garbled.ts'
+import { contentOf } from './keys.ts'
 import { type ListedPayment, withTexts } from './reading/payments.ts'
 
 export const ID_LENGTH = 12

@@ -8,11 +8,11 @@ import type { ListCheck, ListPlace, ListRow, RowStatus } from '../api/list-types
 import type { State } from '../api/types.ts'
 import type { OperationRecord } from '../operations/record.ts'
 import { mapInSlices } from '../operations/slices.ts'
-import { contentOf, keyMaker } from '../store/row-keys.ts'
 import type { StoredRow } from './batch-store.ts'
 import type { Decision } from './decision.ts'
 import type { History } from './history.ts'
 import type { Meaning } from './invoice-rows.ts'
+import { contentOf, keyMaker } from './keys.ts'
 import type { ListedFile, Row } from './listed-file.ts'
 import type { ListedPayment } from './reading/payments.ts'
 

@@ -3,7 +3,7 @@
  * in another form, such as `Mar-27` for `2027-03`.
  * @module
  */
-import { comparable } from '../store/row-keys.ts'
+import { comparable } from '../store/list-rows.ts'
 
 const MONTH_PATTERNS = 'jan feb mar|mrz apr ma[iy] jun jul aug sep o[ck]t nov de[cz]'.split(' ')
 const MONTHS = MONTH_PATTERNS.map((one) => new RegExp(`^(?:${one})`))

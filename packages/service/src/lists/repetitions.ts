@@ -3,7 +3,7 @@
  * @module
  */
 import { groupBy } from '@bcos-ts/common/internal'
-import { comparable, isStableSerial } from '../store/row-keys.ts'
+import { comparable, isStableSerial } from '../store/list-rows.ts'
 import type { Comparison, Conflict } from './comparison.ts'
 import { type Entry, isSingle, SAME_DAY_MS, traitsOf } from './entries.ts'
 import { garbledPaymentFinder } from './garbled.ts'

@@ -18,7 +18,7 @@ import {
 import { addNumber, keysOf, type NumberEntry, type NumberStore } from '../chain/number-index.ts'
 import { isAddress } from '../chain/parties.ts'
 import { below, type Change, type Journal } from '../store/journal.ts'
-import { isUnbatchedRow } from '../store/row-keys.ts'
+import { isUnbatchedRow } from '../store/list-rows.ts'
 import { mayTakeEffect, type OperationRecord } from './record.ts'
 
 type Indexed = Pick<OperationRecord, 'id' | 'terms'> & { readonly kind: string }

@@ -9,7 +9,7 @@ import { hash } from 'node:crypto'
 import type { Terms } from '../api/types.ts'
 import { MAIN } from '../host.ts'
 import { below, type Change, type Journal, padded } from '../store/journal.ts'
-import { comparable, isStableSerial, isListRow, listedTerms } from '../store/row-keys.ts'
+import { comparable, isStableSerial, isListRow, listedTerms } from '../store/list-rows.ts'
 import { mayTakeEffect, type OperationRecord } from './record.ts'
 
 /**

@@ -5,7 +5,7 @@
  */
 import { systemClock } from '@bcos-ts/common'
 import { below, type Change, Journal, MIGRATION } from '../store/journal.ts'
-import { isUnbatchedRow } from '../store/row-keys.ts'
+import { isUnbatchedRow } from '../store/list-rows.ts'
 import { OperationStore } from './operation-store.ts'
 import type { OperationRecord } from './record.ts'
 

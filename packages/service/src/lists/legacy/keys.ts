@@ -4,7 +4,8 @@
  * @module
  */
 import type { Terms } from '../../api/types.ts'
-import { contentOf, isListRow, type RowContent } from '../../store/row-keys.ts'
+import { isListRow } from '../../store/list-rows.ts'
+import { contentOf, type RowContent } from '../keys.ts'
 import type { LegacyReading } from './reading.ts'
 
 /** A row of a payment list, together with its reading by the legacy headers. */

@@ -5,9 +5,10 @@
  */
 import { parseAmount } from '@bcos-ts/sdk/internal/text'
 import type { Terms } from '../../api/types.ts'
-import { comparable, contentIn, contentOf } from '../../store/row-keys.ts'
+import { comparable } from '../../store/list-rows.ts'
 import { partyName } from '../../text.ts'
 import { type Entry, SAME_DAY_MS, traitsOf } from '../entries.ts'
+import { contentIn, contentOf } from '../keys.ts'
 import type { ListedFile, Row } from '../listed-file.ts'
 import { isLegacyPayment } from './keys.ts'
 

@@ -18,7 +18,7 @@ import {
 import { problemOf, refuse, ServiceError } from '../../errors.ts'
 import { explain, type Explanation } from '../../refusals/reasons.ts'
 import { digestOf } from '../../store/digest.ts'
-import { comparable, isStableSerial } from '../../store/row-keys.ts'
+import { comparable, isStableSerial } from '../../store/list-rows.ts'
 import { partyName, safe } from '../../text.ts'
 import { type LegacyReading, legacyReadingOf } from '../legacy/reading.ts'
 import { type FileRow, type ListFile, openList } from './file.ts'
