@@ -53,18 +53,13 @@ export async function decide(history: History): Promise<Decision> {
   return { list: own, stop: await rejectionOfNew(history, own, begun) }
 }
 
-const refuseOption = (cause: string): never => refuse('notContinuable', { cause })
-
 async function namedList(history: History): Promise<ListName> {
   const { own, continued, account = MAIN } = history.file
   const id = continued?.slice(0, ID_LENGTH) ?? own.id
   if (id === own.id) return own
-  const list =
-    (await history.find(id)) ??
-    refuseOption('there is no such list; without this option, the command names the choices')
-  if (list.account !== account) refuseOption(`that list needs --account ${list.account}`)
-  if (own.batch !== '' && own.batch !== list.batch)
-    refuseOption('that list is not the one of --batch; remove one of the two options')
+  const list = (await history.find(id)) ?? refuse('noListToContinue')
+  if (list.account !== account) refuse('listOfOtherAccount', { account: list.account })
+  if (own.batch !== '' && own.batch !== list.batch) refuse('listOfOtherName')
   return list
 }
 

@@ -81,7 +81,7 @@ export async function balanceOf(
   assetId: string,
 ): Promise<bigint> {
   const found = (await listBalances(scope, assetId)).items.find((one) => one.account === account)
-  if (found === undefined && account !== MAIN) refuse('noListAccount', { name: account })
+  if (found === undefined && account !== MAIN) refuse('noListAccount', { account })
   if (found?.problem !== undefined)
     throw new ServiceError('SERVICE_REFUSED', { ...found.cause, message: found.problem })
   return unitsOf(found?.amount ?? '0', asset)

@@ -40,7 +40,11 @@ export const LIST_REFUSALS = {
     'SERVICE_INVALID_REQUEST',
     'the workbook is damaged ({detail}); open it, and save it as "CSV UTF-8"',
   ],
-  largeWorkbook: ['SERVICE_INVALID_REQUEST', 'a workbook can have {max} {unit}'],
+  largeWorkbook: [
+    'SERVICE_INVALID_REQUEST',
+    'a workbook can have {max} MiB when it is unpacked; save the sheet as "CSV UTF-8"',
+  ],
+  manySheets: ['SERVICE_INVALID_REQUEST', 'a workbook can have {max} sheets'],
   largeSheet: ['SERVICE_INVALID_REQUEST', 'a sheet can use {lines} lines and {columns} columns'],
   unclearSheet: ['SERVICE_INVALID_REQUEST', 'name one of its sheets with --sheet: {sheets}'],
   // Its columns, titles and totals
@@ -162,6 +166,10 @@ export const LIST_REFUSALS = {
     'SERVICE_INVALID_REQUEST',
     'line {line} has the same serial number "{cell}"; correct one, or add --columns ignore=COLUMN',
   ],
+  struckInvoice: [
+    'SERVICE_INVALID_REQUEST',
+    'the cell of its invoice is partly struck through; remove the struck text',
+  ],
   questionMark: [
     'SERVICE_INVALID_REQUEST',
     '"?" in the reference "{cell}" may stand for a lost character; save the original as "CSV UTF-8", or remove a real question mark',
@@ -253,8 +261,19 @@ export const LIST_REFUSALS = {
     'SERVICE_INVALID_REQUEST',
     'repeatsRows: it needs the name of the new list in batch',
   ],
-  notContinuable: ['SERVICE_INVALID_REQUEST', '--continue: {cause}'],
-  noListAccount: ['SERVICE_NOT_FOUND', 'the service has no account "{name}"'],
+  noListToContinue: [
+    'SERVICE_INVALID_REQUEST',
+    '--continue: there is no such list; without this option, the command names the choices',
+  ],
+  listOfOtherAccount: [
+    'SERVICE_INVALID_REQUEST',
+    '--continue: that list needs --account {account}',
+  ],
+  listOfOtherName: [
+    'SERVICE_INVALID_REQUEST',
+    '--continue: that list is not the one of --batch; remove one of the two options',
+  ],
+  noListAccount: ['SERVICE_NOT_FOUND', 'the service has no account "{account}"'],
   refusedRows: ['SERVICE_INVALID_REQUEST', 'nothing was paid; correct {rows}{shown}'],
   doubtfulList: ['SERVICE_REFUSED', 'nothing was paid, because {cause}'],
   unfundedList: ['SERVICE_REFUSED', 'nothing was paid, because the balance of {asset} is too low'],

@@ -6,6 +6,7 @@
 import { Buffer } from 'node:buffer'
 import { randomUUID } from 'node:crypto'
 import { basename } from 'node:path'
+import { BcosError } from '@bcos-ts/common/internal'
 import { askYesNo, EXIT_FAILURE, isTty, UsageError } from '@bcos-ts/shell/internal/client'
 import type { ListBatch, ListCheck, ListRequest, ListRow } from '../../api/list-types.ts'
 import { problemOf, ServiceError } from '../../errors.ts'
@@ -121,10 +122,9 @@ async function resultsOf(
 }
 
 function explain(error: unknown): never {
-  const { reason, values } = problemOf(error)
-  throw reason === 'notContinuable'
-    ? new UsageError('--continue', safe(values?.['cause'] ?? ''))
-    : error
+  const { reason = '', message } = problemOf(error)
+  if (!['noListToContinue', 'listOfOtherAccount', 'listOfOtherName'].includes(reason)) throw error
+  throw new BcosError('CLI_USAGE', safe(message), { details: {} })
 }
 
 async function refuseList(context: MemberContext, file: string, check: ListCheck): Promise<never> {

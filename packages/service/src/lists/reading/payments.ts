@@ -329,8 +329,7 @@ function serialOf(row: FileRow, seen: Map<string, number>): string {
 function invoiceOf(row: FileRow): string {
   const invoice = row.invoice.replaceAll(/\s+/g, ' ').slice(0, REFERENCE_MAX)
   if (hasLostDigits(invoice)) refuse('roundedRowText', { subject: 'invoice number', cell: invoice })
-  if (STRIKE.test(invoice))
-    refuse('partlyStruckCell', { cell: JSON.stringify(invoice), role: 'invoice' })
+  if (STRIKE.test(invoice)) refuse('struckInvoice')
   return invoice
 }
 

@@ -82,10 +82,7 @@ function unpack(bytes: Uint8Array): Record<string, Uint8Array> {
       packed += size
       unpacked += originalSize
       if (packed > bytes.length || unpacked > UNPACKED_MIB_MAX * 2 ** 20)
-        refuse('largeWorkbook', {
-          max: UNPACKED_MIB_MAX,
-          unit: 'MiB when it is unpacked; save the sheet as "CSV UTF-8"',
-        })
+        refuse('largeWorkbook', { max: UNPACKED_MIB_MAX })
       return true
     },
   })
@@ -125,7 +122,7 @@ export function openSheet(bytes: Uint8Array, wanted: string | undefined): Opened
   const links = elementsOf(parts['xl/_rels/workbook.xml.rels'], 'Relationship')
   const all = elementsOf(parts[WORKBOOK], 'sheet')
   if (all.length === 0) refuse('noWorkbook')
-  if (all.length > SHEETS_MAX) refuse('largeWorkbook', { max: SHEETS_MAX, unit: 'sheets' })
+  if (all.length > SHEETS_MAX) refuse('manySheets', { max: SHEETS_MAX })
   const pathOf = (isLink: (link: Attributes) => boolean): string =>
     posix.resolve('/xl', links.find(isLink)?.['Target'] ?? '').slice(1)
   const partOf = (type: string) => parts[pathOf(({ Type }) => Type?.endsWith(type) === true)]
