@@ -23,7 +23,7 @@ const OPTIONS: Readonly<Record<InvoiceChoice, string>> = {
 }
 
 /** Returns the end of an error message, which tells the user the option that overrides the refusal. */
-export const choiceText = (choice: InvoiceChoice): string =>
+const choiceText = (choice: InvoiceChoice): string =>
   `add ${OPTIONS[choice]} (${choice} in the API)`
 
 /**
