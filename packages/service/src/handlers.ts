@@ -8,7 +8,7 @@ import type { ServiceCall } from './call.ts'
 import { query } from './chain/contracts.ts'
 import { findDocument, listDocuments, shownDocument } from './chain/documents.ts'
 import { listLinks } from './chain/links.ts'
-import { fail, ServiceError } from './errors.ts'
+import { fail, refuse, ServiceError } from './errors.ts'
 import type { GroupContext } from './group-context.ts'
 import { claimOf } from './invoices/claims.ts'
 import { listReceivables, shownWithSums } from './invoices/lists.ts'
@@ -113,6 +113,11 @@ const HANDLERS: Handlers = {
   listPrepayments: async (context, { cursor, limit = LIMIT_DEFAULT }) => {
     const { ids, next } = await listPrepayments(context, { cursor, limit })
     return { items: ids.map((id) => shownOperation(context.store.get(id)!)), next }
+  },
+  clearPrepayment: async ({ store }, { id }, { actor }) => {
+    const record = store.get(id) ?? refuse('noSuchOperation')
+    await store.invoices.clear(record.id, actor.name)
+    return shownOperation(record)
   },
   listOffers,
   query,

@@ -337,7 +337,10 @@ describe('the record', () => {
 const confirmationOf = ({ receivable, amount, asset }: Invoice) =>
   write(buyer, 'confirmReceivable', { receivable, amount: String(amount), asset }).then(
     () => 'goes on',
-    (error: unknown) => problemOf(error).invoice?.reason ?? 'goes on',
+    (error: unknown) => {
+      const { invoice, reason } = problemOf(error)
+      return invoice?.reason ?? (reason === 'restOfOpenInvoice' ? reason : 'goes on')
+    },
   )
 
 async function arrived(more: Partial<Invoice>): Promise<Invoice> {
@@ -350,6 +353,15 @@ const prepaid = async () =>
   (await buyer.call('listPrepayments', { group, limit: 200 })).items.map(
     ({ terms }) => terms.invoiceNumber,
   )
+
+/** Without a number, it clears all prepayments. */
+async function clear(number?: string): Promise<void> {
+  const { items } = await buyer.call('listPrepayments', { group, limit: 200 })
+  for (const { id } of items.filter(
+    ({ terms }) => number === undefined || terms.invoiceNumber === number,
+  ))
+    await buyer.call('clearPrepayment', { group, id }, { key: id })
+}
 
 describe('a confirmed invoice is owed in full', () => {
   it('so a part stops the confirmation, and the rest ends the invoice without one', async () => {
@@ -398,6 +410,31 @@ describe('a confirmed invoice is owed in full', () => {
       state: 'cancelled',
       paidAmount: String(invoice.amount),
     })
+  })
+
+  it('so an offered rest stops the confirmation, and counts for nothing after a sale', async () => {
+    const [unconfirmed, sold] = [await arrived({ asset: 'cny' }), newInvoice('cny')]
+    await arrive(sold)
+    for (const { receivable } of [unconfirmed, sold])
+      await write(buyer, 'makeOffer', {
+        receivable,
+        amount: '200',
+        asset: 'cny',
+        isRepayment: true,
+      })
+    expect(await confirmationOf(unconfirmed)).toBe('paidBefore')
+    await chain.sell(sold.receivable)
+    expect(await shown(sold)).toMatchObject({ openAmount: String(sold.amount) })
+    await write(buyer, 'repayReceivable', { receivable: sold.receivable })
+  })
+
+  it('so an invoice for the rest of another one waits for the end of that', async () => {
+    const invoice = await invoiceThatIs('partlyPaid')
+    const rest = await arrived({ number: `${invoice.number}-S`, amount: invoice.amount - 400 })
+    expect(await confirmationOf(rest)).toBe('restOfOpenInvoice')
+    await write(buyer, 'rejectReceivable', { receivable: invoice.receivable })
+    expect(await confirmationOf(rest)).toBe('goes on')
+    await clear(invoice.number)
   })
 
   it('so a price above its amount needs a choice', async () => {
@@ -450,6 +487,37 @@ describe('a prepayment that no invoice has claimed', () => {
     expect(await confirmationOf(await arrived({}))).toBe('paidBefore')
     const rest = await arrived({ number: `${invoice.number}-R`, amount: invoice.amount - 400 })
     expect(await confirmationOf(rest)).toBe('goes on')
+    await clear(invoice.number)
+    expect(await confirmationOf(await arrived({}))).toBe('goes on')
+  })
+
+  it.each([
+    ['cancelled', 0, true],
+    ['cancelled', 900, true],
+    ['rejected', 900, true],
+    ['rejected', 0, false],
+  ])('after a %s invoice for %d less is listed: %s', async (ending, less, isListed) => {
+    const paid = await invoiceThatIs('prepaid')
+    const { receivable } = await arrived({ ...paid, amount: paid.amount - less })
+    if (ending === 'cancelled') await write(seller, 'cancelReceivable', { receivable })
+    else await write(buyer, 'rejectReceivable', { receivable })
+    expect((await prepaid()).includes(paid.number)).toBe(isListed)
+    const next = await arrived({ amount: paid.amount })
+    expect(await confirmationOf(next)).toBe(isListed ? 'paidBefore' : 'goes on')
+    await clear(paid.number)
+    expect(await prepaid()).not.toContain(paid.number)
+    expect(await confirmationOf(next)).toBe('goes on')
+  })
+
+  it('does not include an offer of a rest that has paid nothing', async () => {
+    const invoice = await arrived({ asset: 'cny' })
+    const { receivable } = invoice
+    await payByField(invoice, { amount: '300' })
+    await write(buyer, 'makeOffer', { receivable, amount: '650', asset: 'cny', isRepayment: true })
+    await write(seller, 'cancelReceivable', { receivable })
+    const rest = await arrived({ asset: 'cny', amount: invoice.amount - 300 })
+    expect(await confirmationOf(rest)).toBe('goes on')
+    await clear(invoice.number)
   })
 })
 
@@ -476,6 +544,7 @@ describe('after the loss of the journal, the record', () => {
 })
 
 describe('a request that waits for approval', () => {
+  beforeAll(() => clear())
   const people = ['ann', 'bo'].map((name) => ({ name, credential: name, isPerson: true }))
   const known = { knownActors: people }
   const as = (at: number) => new ServiceClient(buyer.gateway, people[at]!)

@@ -131,6 +131,14 @@ function addDecisions(
             ),
         ),
       )
+  reading(invoice.command('clear'))
+    .description('say that your books have accounted for a prepayment')
+    .argument('<number>', 'its number in "invoice list --open"')
+    .action(
+      action((number: string, flags: MemberFlags) =>
+        withMemberContext(parts, flags, (all, member) => all.clearPrepayment(member, number)),
+      ),
+    )
   for (const [name, description] of [
     ['reject', 'end an unconfirmed invoice, as its debtor'],
     ['cancel', 'end an invoice without a payment, as its owner'],

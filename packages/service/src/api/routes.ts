@@ -347,6 +347,15 @@ export const ROUTES: Readonly<Record<RouteName, Route>> = {
     pageOf('Operation', Schema.Operation),
     paged,
   ),
+  clearPrepayment: {
+    ...read(
+      '/prepayments/{id}/clearance',
+      'Say that the books have accounted for a prepayment, so that it stops no invoice',
+      Schema.Operation,
+      { id },
+    ),
+    ...decision,
+  },
   listOffers: read(
     '/offers',
     'List the offers from and to the service that still keep money',

@@ -390,6 +390,7 @@ export type Api = { readonly [TKind in Kind]: Write<TKind> } & {
   readonly listReceivables: [Paged<ReceivableFilter>, Page<Receivable>]
   readonly getReceivable: [InGroup<{ readonly receivable: number }>, Receivable]
   readonly listPrepayments: [Paged, Page<Operation>]
+  readonly clearPrepayment: [InGroup<{ readonly id: string }>, Operation]
   readonly listOffers: [InGroup, Page<Offer>]
   readonly query: [InGroup<ContractCall>, Result]
   readonly getEvidence: [

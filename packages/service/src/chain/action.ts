@@ -69,8 +69,9 @@ interface ActionStore {
     paymentsWithAmount(creditor: string, amount: string): AsyncIterable<StoredPayment>
     numberedPayments(after: string): AsyncIterable<StoredPayment>
     forgetNumbered(id: string): void
+    isCleared(id: string): boolean
     confirmationOf(receivable: number): StoredPayment | undefined
-    lastConfirmationMs(creditor: string, trait: string): number
+    lastConfirmationMs(creditor: string, amount: string): number
     paidInParts(creditor: string): readonly number[]
     setPaidInParts(creditor: string, receivable: number, isListed: boolean): void
     compareQueued(

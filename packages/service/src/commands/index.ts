@@ -6,6 +6,7 @@ export { openMemberContext } from './member-context.ts'
 export { acceptAuditor } from './auditor.ts'
 export { printDocuments, saveDocument, sendDocument } from './documents.ts'
 export {
+  clearPrepayment,
   confirmInvoice,
   endInvoice,
   printInvoices,

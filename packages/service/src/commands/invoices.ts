@@ -6,6 +6,7 @@ import { askYesNo, EXIT_FAILURE, isTty, UsageError } from '@bcos-ts/shell/intern
 import type { Operation, Receivable } from '../api/types.ts'
 import { moneyText } from '../chain/amounts.ts'
 import { partyText } from '../chain/party-text.ts'
+import { refuse } from '../errors.ts'
 import { owedText, termsText } from '../invoices/terms-text.ts'
 import { partyName, safe } from '../text.ts'
 import { prepareDocument, saveDocument, sentText } from './documents.ts'
@@ -18,6 +19,7 @@ import {
   timeText,
 } from './member-context.ts'
 import { moneyIn, moneyOf, type TypedMoney } from './money.ts'
+import { isNamed, numberOf } from './numbers.ts'
 import { perform } from './perform.ts'
 
 /** How long the owner of an invoice has to accept an offered repayment. */
@@ -166,17 +168,41 @@ export async function printInvoices(
   )
   sayIssuers(context, page.items)
   if (context.isJson || !prepayments?.items.length) return
-  context.terminal.print('Prepayments that no invoice has claimed:')
+  context.terminal.print(
+    'Prepayments that no invoice has claimed, until "bcos-ts invoice clear NUMBER":',
+  )
   showList(context, prepayments, {
-    head: ['time', 'to', 'amount', 'invoice number'],
+    head: ['number', 'time', 'to', 'amount', 'invoice number'],
     empty: '',
-    cellsOf: ({ time, terms }) => [
+    cellsOf: ({ id, time, terms }) => [
+      numberOf({ id }),
       timeText(time),
       terms.to ?? '',
       moneyText(terms.amount, terms.asset),
       terms.invoiceNumber ?? terms.list?.invoice ?? '',
     ],
   })
+}
+
+export async function clearPrepayment(context: MemberContext, number: string): Promise<void> {
+  const { client, group, terminal } = context
+  const { items } = await readPages(Infinity, (paging) =>
+    client.call('listPrepayments', { group, ...paging }),
+  )
+  const [found, other] = items.filter(isNamed(number))
+  if (found === undefined || other !== undefined)
+    refuse('notFoundForOperator', {
+      message: `no single prepayment has the number ${number}; "bcos-ts invoice list --open" lists them`,
+    })
+  const { id, terms } = found
+  await client.call('clearPrepayment', { group, id }, { key: id })
+  terminal.print(
+    context.isJson
+      ? JSON.stringify(found)
+      : safe(
+          `The prepayment of ${moneyText(terms.amount, terms.asset)} to ${terms.to} stops no further invoice.`,
+        ),
+  )
 }
 
 const isOpen = ({ state = 'confirmed' }: Receivable): boolean =>

@@ -19,6 +19,7 @@ import {
 import { type FreeText, matcherOf, receivablesWith } from '../chain/number-index.ts'
 import { refuse } from '../errors.ts'
 import { debtsNamedIn, findDebt, membersOf, ownDebts } from './debts.ts'
+import { invoiceWithRest } from './prepayments.ts'
 import { findRecord, type InvoiceRecord, isAhead, recordOf } from './record.ts'
 import { stop } from './stops.ts'
 import { largestFor, sumFor, unitsFor } from './sums.ts'
@@ -282,8 +283,11 @@ export async function assertUnpaid(scope: ActionScope, confirmation: Terms): Pro
   const record = await recordOf({ ...scope, ...(operation && { operation }) }, invoice)
   // Do not count payments that still await approval, because they are checked again before they are signed. Nor count rows
   // of payment lists without a batch that match the invoice only by their amount.
-  const made = [...record.payments, ...record.mentions].filter(
+  const made = [...record.payments, ...record.endings, ...record.mentions].filter(
     ({ state, terms }) => state !== 'awaitingApproval' && namingTextsOf(terms).length > 0,
   )
   if (made.length > 0) stop('paidBefore', record, 'paysInFull')
+  const other = await invoiceWithRest(scope, record.creditor, invoice)
+  if (other !== undefined)
+    refuse('restOfOpenInvoice', { receivable: invoice.number, other: other.number })
 }

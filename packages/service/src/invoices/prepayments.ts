@@ -1,6 +1,6 @@
 /**
  * Finds the *prepayments* of a debtor: payments with an invoice number that no invoice has claimed. Either their invoice
- * has not arrived, or it was cancelled or rejected before it was paid in full.
+ * has not arrived, or it has ended without using them up. A person *clears* one that the books have accounted for.
  * @module
  */
 import type { ScopeWithStore, StoredPayment } from '../chain/action.ts'
@@ -13,30 +13,36 @@ import { sumFor } from './sums.ts'
 /** A page ends after this many payments have been read, even if it is not full. */
 const READS_MAX = 500
 
+/** An offer of the rest is no part: it has either ended its invoice as repaid, or paid nothing. */
 const partsOf = ({ store }: ScopeWithStore, creditor: string, invoice: Debt) =>
-  store.invoices.paymentsNaming(creditor, foldedNumber(invoice.invoiceNumber))
+  store.invoices
+    .paymentsNaming(creditor, foldedNumber(invoice.invoiceNumber))
+    .filter(({ kind }) => kind !== 'makeOffer')
+
+const restOf = (scope: ScopeWithStore, creditor: string, invoice: Debt): bigint =>
+  invoice.units - sumFor(invoice, partsOf(scope, creditor, invoice))
 
 /**
- * Whether an ended invoice has got all that it asked for, or another invoice asks for exactly its rest: one that this
- * member has confirmed since, or one with the amount `next`.
+ * Whether the parts of an ended invoice are accounted for. Either it has got exactly its amount, and this member has agreed
+ * to it by a confirmation or a rejection. Or another invoice asks for exactly its rest: one that this member has confirmed
+ * since, or one with the amount `next`.
  */
 function isSettled(scope: ScopeWithStore, creditor: string, invoice: Debt, next?: string): boolean {
-  const parts = partsOf(scope, creditor, invoice)
-  const units = invoice.units - sumFor(invoice, parts)
-  if (invoice.ending === 'repaid' || units <= 0n) return true
+  if (invoice.ending === 'repaid') return true
+  const units = restOf(scope, creditor, invoice)
+  if (units <= 0n) return units === 0n && (invoice.isConfirmed || invoice.ending === 'rejected')
   const rest = amountText(units, invoice)
-  return rest === next || isBefore(parts, scope.store.invoices.lastConfirmationMs(creditor, rest))
+  const confirmedMs = scope.store.invoices.lastConfirmationMs(creditor, rest)
+  return rest === next || partsOf(scope, creditor, invoice).every((one) => one.timeMs < confirmedMs)
 }
-
-const isBefore = (parts: readonly StoredPayment[], timeMs: number): boolean =>
-  parts.every((one) => one.timeMs < timeMs)
 
 /** Returns `waits` if no invoice claims a payment, `open` if an open one does, and `settled` if that has ended. */
 export async function standingOf(
   scope: ScopeWithStore,
-  { terms }: StoredPayment,
+  { id, terms }: StoredPayment,
   next?: Pick<Debt, 'amount'>,
 ): Promise<'waits' | 'open' | 'settled'> {
+  if (scope.store.invoices.isCleared(id)) return 'settled'
   const memberOf = await membersOf(scope)
   const creditor = memberOf(terms.creditor ?? terms.to ?? '')
   const invoices = (await debtsWithNumber(scope, creditor, namedNumberOf(terms) ?? '')).filter(
@@ -46,9 +52,18 @@ export async function standingOf(
   return invoices.some((one) => isSettled(scope, creditor, one, next?.amount)) ? 'settled' : 'waits'
 }
 
+/** Yields the other invoices of this creditor for which parts were paid, until their money is accounted for. */
+async function* paidInParts(scope: ScopeWithStore, creditor: string, invoice: Debt) {
+  for (const number of scope.store.invoices.paidInParts(creditor)) {
+    if (number >= invoice.number) continue
+    const other = scope.group.invoices.endedDebts.get(number) ?? (await findDebt(scope, number))
+    if (other !== undefined) yield other
+  }
+}
+
 /**
  * Yields the prepayments that may be meant for an invoice which this member has yet to confirm: those with its amount, and
- * the parts of an earlier invoice that it may correct. A prepayment stops only until a confirmation has overruled it.
+ * the parts of an earlier invoice that it may correct.
  */
 export async function* prepaymentsFor(
   scope: ScopeWithStore,
@@ -59,20 +74,29 @@ export async function* prepaymentsFor(
   if (invoice.isConfirmed || invoice.ending !== undefined) return
   if (partsOf(scope, creditor, invoice).length > 0)
     invoices.setPaidInParts(creditor, invoice.number, true)
-  const equalSinceMs = invoices.lastConfirmationMs(creditor, invoice.amount)
-  for await (const one of invoices.paymentsWithAmount(creditor, invoice.amount)) {
-    const isNew = one.timeMs > equalSinceMs && one.terms.receivable === undefined
-    if (isNew && (await standingOf(scope, one)) === 'waits') yield one
-  }
-  for (const number of invoices.paidInParts(creditor).filter((one) => one < invoice.number)) {
-    const ended = scope.group.invoices.endedDebts.get(number) ?? (await findDebt(scope, number))
-    if (ended?.ending === undefined) continue
-    const parts = partsOf(scope, creditor, ended)
-    const isOverruled = isBefore(parts, invoices.lastConfirmationMs(creditor, 'inFull'))
-    if (isOverruled || isSettled(scope, creditor, ended))
-      invoices.setPaidInParts(creditor, number, false)
+  for await (const one of invoices.paymentsWithAmount(creditor, invoice.amount))
+    if (one.terms.receivable === undefined && (await standingOf(scope, one)) === 'waits') yield one
+  for await (const ended of paidInParts(scope, creditor, invoice)) {
+    if (ended.ending === undefined) continue
+    const parts = partsOf(scope, creditor, ended).filter(({ id }) => !invoices.isCleared(id))
+    if (parts.length === 0 || isSettled(scope, creditor, ended))
+      invoices.setPaidInParts(creditor, ended.number, false)
     else if ((await standingOf(scope, parts[0]!, invoice)) === 'waits') yield* parts
   }
+}
+
+/** Finds an open invoice of the same creditor whose unpaid rest this invoice asks for again. */
+export async function invoiceWithRest(
+  scope: ScopeWithStore,
+  creditor: string,
+  invoice: Debt,
+): Promise<Debt | undefined> {
+  for await (const other of paidInParts(scope, creditor, invoice)) {
+    const rest = restOf(scope, creditor, other)
+    const isOpen = other.ending === undefined && other.assetId === invoice.assetId
+    if (isOpen && rest === invoice.units && rest < other.units) return other
+  }
+  return undefined
 }
 
 /** Returns the ids of the prepayments after `cursor`. A payment whose invoice is settled leaves the index. */

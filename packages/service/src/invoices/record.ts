@@ -115,7 +115,7 @@ async function* paymentsOf(
   const [roleOf, resembles] = [rolesIn(subject, memberOf), likenessIn(subject, memberOf)]
   for await (const payment of candidatesOf(scope, subject, party)) {
     const role = roleOf(payment)
-    if (role !== undefined) yield [role, await presentStateOf(scope, payment)]
+    if (role !== undefined) yield [role, await presentStateOf(scope, payment, invoice)]
     else if (resembles(payment) && (await standingOf(scope, payment, invoice)) === 'waits')
       yield ['mentions', payment]
   }
@@ -253,6 +253,7 @@ const isReturned = async (scope: ActionScope, { result }: StoredPayment): Promis
 async function presentStateOf(
   scope: ActionScope,
   payment: StoredPayment,
+  invoice: Debt | undefined,
 ): Promise<InvoicePayment | undefined> {
   const { kind, state, result } = payment
   if (state !== 'succeeded') return payment
@@ -260,7 +261,10 @@ async function presentStateOf(
   if (kind !== 'makeOffer' || result?.offer === undefined) return payment
   const { offer } = await readOffer(scope.group.hidden, result.offer)
   const now = offerStateAt(offer, scope.group.nowMs())
-  if (now === 'open') return { ...payment, state: 'sent' }
+  // A former owner can no longer accept its offer.
+  const isOvertaken =
+    invoice?.number === payment.terms.receivable && invoice?.owner.address !== offer.to
+  if (now === 'open' && !isOvertaken) return { ...payment, state: 'sent' }
   return now === 'settled' ? payment : undefined
 }
 

@@ -95,8 +95,13 @@ const endingText = ({ ending }: Debt): string =>
 const repayText = ({ number, isConfirmed }: Debt): string =>
   `${isConfirmed ? 'Repay' : 'Confirm the invoice, and repay'} it with "bcos-ts invoice repay ${number}" (repayReceivable in the API)`
 
-const restText = ({ number, assetId }: Debt): string =>
-  restAdvice(number, hiddenNameIn(assetId) !== undefined)
+const restText = ({ number, assetId, isConfirmed }: Debt): string =>
+  restAdvice(number, hiddenNameIn(assetId) !== undefined, isConfirmed)
+
+const clearText = ({ mentions }: InvoiceRecord): string =>
+  mentions.some(({ terms }) => terms.invoiceNumber !== undefined)
+    ? 'If your books have accounted for a prepayment among them, run "bcos-ts invoice clear". '
+    : ''
 
 type Wording = (invoice: Debt, record: InvoiceRecord, facts: InvoiceStop) => string
 
@@ -118,20 +123,23 @@ const WORDS: Readonly<Record<Exclude<InvoiceStopReason, 'repeated'>, Wording>> =
       record.payments.some(({ terms }) => unitsFor(invoice, terms) === 0n)
         ? `${subjectOf(invoice)} may be paid already, in whole or in part`
         : `the amount is more than the open ${moneyText(openAmount, invoice.asset)} of ${nameOf(invoice)}`
-    return `${cause}, so nothing was paid${hasOthers ? `; ${paymentsText(record)}` : ''}. To pay it all the same`
+    return `${cause}, so nothing was paid${hasOthers ? `; ${paymentsText(record)}` : ''}. ${clearText(record)}To pay it all the same`
   },
   paidBefore: (invoice, record) => {
     const { number, isConfirmed } = invoice
     const paid = `${subjectOf(invoice)} may be paid already`
     return isConfirmed
       ? `${paid}, so nothing was paid now: ${paymentsText(record)}. If nothing is left to pay, ask the owner to run "bcos-ts invoice cancel ${number}". If a part is left, ${restText(invoice)}. If all is left`
-      : `${paid} in whole or in part, so it was not confirmed: ${paymentsText(record)}. A buyer of a confirmed invoice expects all of it. If nothing is left to pay, run "bcos-ts invoice reject ${number}". If a part is left, ${restText(invoice)}, or ask the creditor to invoice only that part under a new number. If you owe all of it besides these payments`
+      : `${paid} in whole or in part, so it was not confirmed: ${paymentsText(record)}. A buyer of a confirmed invoice expects all of it. If nothing is left to pay, run "bcos-ts invoice reject ${number}". If a part is left, ${restText(invoice)}, or reject it, and ask the creditor to invoice only that part under a new number. ${clearText(record)}If you owe all of it besides these payments`
   },
   confirmed: (invoice, record, { openAmount }) => {
     const whole = openAmount === invoice.amount
-    const smaller =
-      whole && hiddenNameIn(invoice.assetId) === undefined ? NEW_INVOICES : restText(invoice)
-    return `${subjectOf(invoice)} is confirmed, so it takes no part, and nothing was paid. ${whole ? `${repayText({ ...invoice, isConfirmed: true })}. For a smaller last amount,` : `Of it, ${moneyText(openAmount, invoice.asset)} are open, because ${paymentsText(record)}. To end it,`} ${smaller}`
+    const inParts = `To pay it in parts, ${NEW_INVOICES}`
+    const isHidden = hiddenNameIn(invoice.assetId) !== undefined
+    const ways = whole
+      ? `${repayText({ ...invoice, isConfirmed: true })}. ${inParts}${isHidden ? `. If less is owed, ${restText(invoice)}` : ''}`
+      : `Of it, ${moneyText(openAmount, invoice.asset)} are open, because ${paymentsText(record)}. To end it, ${restText(invoice)}`
+    return `${subjectOf(invoice)} is confirmed, so it takes no part, and nothing was paid. ${ways}`
   },
   unconfirmed: (invoice) =>
     `${subjectOf(invoice)} is not confirmed, so its payment would not end it; run "bcos-ts invoice confirm ${invoice.number}" first`,

@@ -32,10 +32,10 @@ export const owedText = (terms: Terms): string =>
   termsText({ ...terms, amount: terms.owedAmount, asset: terms.owedAsset })
 
 /** Returns the end of an error message, which tells a debtor how to settle an invoice by paying only its remainder. */
-export const restAdvice = (receivable: number, isHidden: boolean): string =>
+export const restAdvice = (receivable: number, isHidden: boolean, isConfirmed = false): string =>
   isHidden
     ? `offer the rest with "bcos-ts invoice repay ${receivable} AMOUNT ASSET --rest" (makeOffer with isRepayment in the API)`
-    : `pay the owner the rest with --invoice (invoiceNumber in the API), and ask it to run "bcos-ts invoice cancel ${receivable}"`
+    : `pay the owner the rest with --invoice (invoiceNumber in the API), and ${isConfirmed ? 'ask it to run "bcos-ts invoice cancel' : 'run "bcos-ts invoice reject'} ${receivable}"`
 
 /** The way to a smaller amount for a confirmed invoice in a public asset, which has no offers. */
 export const NEW_INVOICES = 'ask its owner to cancel it, and its creditor to send new invoices'

@@ -158,15 +158,23 @@ export class InvoiceIndex implements NumberStore {
     this.#write([[`numbered/${this.#group}/${id}`, undefined]])
   }
 
+  isCleared(id: string): boolean {
+    return this.#journal.get(`${this.#prefix}cleared/${id}`) !== undefined
+  }
+
+  clear(id: string, by: string): Promise<void> {
+    return this.#journal.write([[`${this.#prefix}cleared/${id}`, by]])
+  }
+
   /** Returns the confirmation of a receivable that has succeeded, or that needs no further approval. */
   confirmationOf(receivable: number): OperationRecord | undefined {
     const all = this.#operationsAt(`confirmation/${receivable}`)
     return all.find(({ state }) => state !== 'awaitingApproval')
   }
 
-  /** When this member last asked for a confirmation that has succeeded. `trait` is its amount, or `inFull`. */
-  lastConfirmationMs(creditor: string, trait: string): number {
-    const all = this.#operationsAt(`confirmations/${creditorKey(creditor)} ${trait}`)
+  /** When this member last asked for a confirmation of this amount that has succeeded. */
+  lastConfirmationMs(creditor: string, amount: string): number {
+    const all = this.#operationsAt(`confirmations/${creditorKey(creditor)} ${amount}`)
     return Math.max(0, ...all.flatMap(({ state, timeMs }) => (state === 'succeeded' ? timeMs : [])))
   }
 
@@ -297,11 +305,10 @@ export class InvoiceIndex implements NumberStore {
     })
   }
 
-  /** Only the latest confirmations of each kind are kept, among which one has nearly always succeeded. */
-  #indexConfirmation({ id, terms: { receivable, to, amount, paysInFull } }: Indexed): void {
+  /** Only the latest confirmations of each amount are kept, among which one has nearly always succeeded. */
+  #indexConfirmation({ id, terms: { receivable, to, amount } }: Indexed): void {
     this.#addTo(`confirmation/${receivable}`, id)
-    for (const trait of paysInFull === true ? [amount, 'inFull'] : [amount])
-      this.#addTo(`confirmations/${creditorKey(to)} ${trait}`, id, CONFIRMATIONS_KEPT)
+    this.#addTo(`confirmations/${creditorKey(to)} ${amount}`, id, CONFIRMATIONS_KEPT)
   }
 
   #addTo(key: string, id: string, countMax = Infinity): void {

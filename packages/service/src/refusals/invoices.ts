@@ -89,7 +89,10 @@ export const INVOICE_REFUSALS = {
   ],
   unsentInvoice: ['SERVICE_REFUSED', 'this member has not sent that document to {debtor}'],
   otherParty: ['SERVICE_REFUSED', 'only {name} {does} receivable {receivable}'],
-  repaymentUnconfirmed: ['SERVICE_REFUSED', 'confirm receivable {receivable} before its repayment'],
+  repaymentUnconfirmed: [
+    'SERVICE_REFUSED',
+    'confirm receivable {receivable} before its repayment, or offer its rest with --rest if you have paid a part',
+  ],
   ownInvoice: [
     'SERVICE_REFUSED',
     'this member owns receivable {receivable} itself; cancel it instead',
@@ -115,6 +118,10 @@ export const INVOICE_REFUSALS = {
   priceAboveInvoice: [
     'SERVICE_REFUSED',
     'the price of {price} is above the {owed} that receivable {receivable} asks for, so nothing was offered. To offer it all the same, add --overpay (allowsOverpayment in the API)',
+  ],
+  restOfOpenInvoice: [
+    'SERVICE_REFUSED',
+    'receivable {receivable} was not confirmed, because it asks for the rest of the partly paid receivable {other}, which is still open. End that first, with "bcos-ts invoice reject {other}" or by its owner. If you owe both, add --in-full (paysInFull in the API)',
   ],
   partlyPaidSale: [
     'SERVICE_REFUSED',

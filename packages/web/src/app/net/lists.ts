@@ -12,7 +12,7 @@ import type {
 } from '@bcos-ts/service/internal'
 import { type Refusal, refusalOf } from '../state/causes.ts'
 import { leavesOutcomeOpen } from './orders.ts'
-import { fetchService, type Query, readAllPages, refusalIn, serviceUrl } from './service.ts'
+import { fetchService, postOf, type Query, readAllPages, refusalIn, serviceUrl } from './service.ts'
 
 const PAGE_ROWS_MAX = 2000
 
@@ -26,15 +26,6 @@ export interface Upload {
 export type BatchAnswer =
   | { readonly batch: ListBatch }
   | { readonly outcome: 'never' | 'unknown'; readonly cause: Refusal }
-
-const postOf = (body: ArrayBuffer | null, key?: string): RequestInit => ({
-  method: 'POST',
-  headers: {
-    'Content-Type': 'application/octet-stream',
-    ...(key !== undefined && { 'Idempotency-Key': key }),
-  },
-  body,
-})
 
 const batchUrl = (groupId: number, id: string, rest = '', query?: Query): string =>
   serviceUrl(groupId, `list-batches/${encodeURIComponent(id)}${rest}`, query)

@@ -37,6 +37,15 @@ export function serviceUrl(groupId: number, path: string, parameters: Query = {}
   return `api/v1/groups/${groupId}/${path}?${query}`
 }
 
+export const postOf = (body: ArrayBuffer | null, key?: string): RequestInit => ({
+  method: 'POST',
+  headers: {
+    'Content-Type': 'application/octet-stream',
+    ...(key !== undefined && { 'Idempotency-Key': key }),
+  },
+  body,
+})
+
 /** The service has a `message`, and the console before it a `reason`. */
 export const refusalIn = (body: Partial<Problem>): Refusal => ({
   message: body.message ?? memberOf(body, 'reason'),

@@ -132,6 +132,10 @@ export const INVOICE_TEXTS: CauseTexts<InvoiceReason> = {
     'The price of {price} is above the {owed} that the invoice asks for.',
     '报价 {price} 高于发票金额 {owed}。',
   ],
+  restOfOpenInvoice: [
+    'This invoice asks for the rest of receivable {other}, which is still open. Reject that one first.',
+    '这张发票的金额正是第 {other} 号应收账款的余款，而后者尚未结束。请先拒绝它。',
+  ],
   partlyPaidSale: [
     'The debtor has paid {parts} for this invoice, which a buyer cannot see. Let it pay the rest, or cancel the invoice and send one for the rest.',
     '债务人已为这张发票支付 {parts}，而买方看不到这些款项。请让债务人付清余款，或作废这张发票并就余款另开一张。',

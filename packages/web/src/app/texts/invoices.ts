@@ -5,6 +5,7 @@ export const en = {
     'If a part is left, press “Repay” again, and pay the open amount. If nothing is left, ask the owner to cancel the claim.',
   allInvoices: 'All of the group, also to buy',
   awaitingUs: 'Awaiting our confirmation',
+  clearPrepayment: 'Clear',
   dueInvoices: 'Due today or overdue',
   insist_allowsOverpayment: 'Pay it all the same',
   insist_confirm: 'Confirm it all the same',
@@ -19,6 +20,8 @@ export const en = {
   mentionedNote: 'Other payments of {money} may have been meant for it.',
   noOpenInvoices: 'You owe no invoice, and nobody owes you one.',
   noSuchInvoice: 'There is no such invoice.',
+  noteClear:
+    'Confirm this only if the prepayment was refunded, or deducted from an invoice. It then stops no further invoice.',
   noteForInvoice:
     'A payment cannot be taken back. It counts for this invoice, also if that arrives later. The whole amount of a confirmed invoice ends it.',
   notePublicRest:
@@ -89,6 +92,7 @@ export const zh: typeof en = {
   adviceRest: '如尚有余款，请再次点击“还款”，支付未付金额；如已付清，请持有人作废。',
   allInvoices: '群组内全部（可购买）',
   awaitingUs: '待本机构确认',
+  clearPrepayment: '核销',
   dueInvoices: '今日到期或已逾期',
   insist_allowsOverpayment: '仍要支付',
   insist_confirm: '仍要确认',
@@ -103,6 +107,7 @@ export const zh: typeof en = {
   mentionedNote: '另有 {money} 的付款可能是为它支付的。',
   noOpenInvoices: '本机构没有未结清的应付或应收发票。',
   noSuchInvoice: '没有此类发票。',
+  noteClear: '仅当这笔预付款已退回或已从发票中抵扣时才确认。此后它不再阻止任何发票。',
   noteForInvoice:
     '付款不能撤回。这笔款项计入该发票，发票稍后才送达也是如此。全额支付已确认的发票即告结清。',
   notePublicRest: '在持有人作废之前，这笔债权仍留在链上。请通知持有人作废。',

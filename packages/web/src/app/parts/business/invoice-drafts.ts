@@ -40,6 +40,7 @@ const OVERRULED: Partial<
 > = {
   possibleCopy: (values) => ['insist_confirm', { lostUpTo: Number(values?.['lostUpTo']) }],
   priceAboveInvoice: () => ['insist_offer', { allowsOverpayment: true }],
+  restOfOpenInvoice: () => ['insist_confirm', { paysInFull: true }],
   partlyPaidSale: () => ['insist_sale', { paysInFull: true }],
 }
 

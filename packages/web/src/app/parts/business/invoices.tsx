@@ -15,6 +15,7 @@ import { isOpenState } from './cause-text.ts'
 import { Waiting } from './cause.tsx'
 import { DocumentButton } from './document.tsx'
 import { CursorPager, Gaps, usePaging, UserText } from './list.tsx'
+import { Prepayments } from './prepayments.tsx'
 import { InvoiceActions } from './receivables.tsx'
 import { useWords } from './words.ts'
 
@@ -111,34 +112,6 @@ function Invoices(props: {
       <CursorPager label={b('invoices')} {...{ paging, next }} />
       {view === 'openInvoices' && <Prepayments />}
     </>
-  )
-}
-
-function Prepayments() {
-  const { b, money, party } = useWords()
-  const paging = usePaging(LISTED)
-  const { value, error } = useService('prepayments', paging.query)
-  if (value === undefined) return <Waiting error={error} isQuiet />
-  const { items, next } = value
-  if (items.length === 0 && next === undefined && paging.cursors.length === 0) return null
-  const rows = items.map(({ id, terms }) => ({
-    key: id,
-    cells: [<UserText key="number" text={terms.invoiceNumber} />, party(terms.to), money(terms)],
-  }))
-  return (
-    <div>
-      <h3>{b('prepayments')}</h3>
-      <Table
-        label={b('prepayments')}
-        columns={[
-          { title: b('invoiceNumber') },
-          { title: b('receiver') },
-          { title: b('amount'), kind: 'number' },
-        ]}
-        rows={rows}
-      />
-      <CursorPager label={b('prepayments')} {...{ paging, next }} />
-    </div>
   )
 }
 
