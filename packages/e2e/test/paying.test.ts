@@ -130,7 +130,7 @@ it('every interface stops until its payer accepts an auditor to which the old on
   expect(await byConsole('', 1)).toContain(`acceptHiddenAuditor cny ${key}`)
   const other = to0x(publicViewingKey(createViewingKey()))
   expect(await byConsole(`acceptHiddenAuditor cny ${other};`, 1)).toContain(`and not ${other}`)
-  expect(await byBrowser()).toEqual({ notice, isStopped: true })
+  expect(await byBrowser()).toMatchObject({ notice, isStopped: true })
   const account = await keys.account('main', suite)
   const contract = new NativeContract({ client, account }, HIDDEN_ASSET_ADDRESS)
   const wallet = new HiddenWallet({ contract, asset, viewingKey: await keys.firstViewingKey() })
@@ -139,7 +139,7 @@ it('every interface stops until its payer accepts an auditor to which the old on
 
   expect(await byCommand(key)).toContain(notice)
   expect(await byCommand()).toContain('Paid 1 cny to shop.')
-  expect(await byBrowser(notice)).toEqual({ notice })
+  expect(await byBrowser(notice)).toEqual({ notice, noticeCause: expect.anything() })
   await byConsole(`acceptHiddenAuditor cny ${key};`)
   const { terms } = await write(bank, 'pay', { to: 'shop', amount: '1', asset })
   expect(terms).toMatchObject({ auditor: key, notice })

@@ -9,7 +9,8 @@ const PROGRAM = `
 const viewingKey = privacy.createViewingKey()
 const key = Buffer.from(privacy.publicViewingKey(viewingKey)).toString('hex')
 const account = [key, '00'.repeat(66), '00'.repeat(132), 0, 0, '']
-const read = async ({ signature }) => (signature.startsWith('accountOf') ? account : ['', key, 0])
+const answers = { accountOf: account, standingOf: [0, '', 0, '', 0, ''] }
+const read = async ({ signature }) => answers[signature.split('(')[0]] ?? ['', key, 0]
 const contract = { account: { address: '11'.repeat(20) }, read, write: async () => {} }
 const wallet = new privacy.HiddenWallet({ asset: 'cny', viewingKey, contract, hasQueue: true })
 Promise.all(Array.from({ length: 10 }, () => wallet.pay('22'.repeat(20), 0n))).then(() => console.log('proved'))`

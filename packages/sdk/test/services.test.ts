@@ -72,7 +72,7 @@ describe.each(SUITES)('services of a %s chain', (suiteName) => {
     await expect(service.addSealer(stranger)).rejects.toMatchObject(outcome(-51_102))
     await expect(service.addObserver(stranger)).rejects.toMatchObject(outcome(-51_102))
     await expect(service.removeNode(stranger)).rejects.toMatchObject(outcome(-51_103))
-    await expect(service.addSealer(SEALER.toUpperCase())).rejects.toMatchObject(outcome(-51_104))
+    expect(await service.addSealer(SEALER.toUpperCase())).toMatchObject({ code: -51_104 })
     await expect(service.removeNode(SEALER)).rejects.toMatchObject(refused(-51_101, /last sealer/))
     await expect(service.addObserver(SEALER)).rejects.toMatchObject(refused(-51_101, /last sealer/))
   })

@@ -31,22 +31,23 @@ export class Consensus {
     this.#contract = new SystemContract(user, NativeAddress.consensus)
   }
 
-  /** Codes: -50000, -51100, -51102 not reachable from the requested node, -51104 already a sealer. */
+  /** Codes: -50000, -51100, -51102 not reachable from the requested node. For a sealer it returns -51104, and sends nothing. */
   async addSealer(nodeId: string): Promise<ConsensusResult> {
     const { client } = this.#contract
     const id = nodeId.toLowerCase()
     if (!isNodeId(id)) throw refusal(ResultCode.invalidNodeId)
-    if ((await client.getSealerList()).includes(id)) throw refusal(ResultCode.alreadySealer)
+    if ((await client.getSealerList()).includes(id)) return withoutReceipt(ResultCode.alreadySealer)
     if (!(await this.#isInReach(id))) throw refusal(ResultCode.nodeUnreachable)
     return this.#contract.write({ signature: 'addSealer(string)', values: [id] })
   }
 
-  /** Codes: -50000, -51100, -51101 the last sealer, -51102, -51105 already an observer. */
+  /** Codes: -50000, -51100, -51101 the last sealer, -51102. For an observer it returns -51105, and sends nothing. */
   async addObserver(nodeId: string): Promise<ConsensusResult> {
     const { client } = this.#contract
     const id = nodeId.toLowerCase()
     if (!isNodeId(id)) throw refusal(ResultCode.invalidNodeId)
-    if ((await client.getObserverList()).includes(id)) throw refusal(ResultCode.alreadyObserver)
+    if ((await client.getObserverList()).includes(id))
+      return withoutReceipt(ResultCode.alreadyObserver)
     if (!(await this.#isInReach(id))) throw refusal(ResultCode.nodeUnreachable)
     return this.#contract.write({ signature: 'addObserver(string)', values: [id] })
   }
@@ -60,8 +61,7 @@ export class Consensus {
     try {
       return await this.#contract.write({ signature: 'remove(string)', values: [id] })
     } catch (error) {
-      if (hasLeft(error))
-        return { receipt: undefined, code: REMOVED, message: resultCodeMessage(REMOVED) }
+      if (hasLeft(error)) return withoutReceipt(REMOVED)
       throw error
     }
   }
@@ -80,6 +80,10 @@ function hasLeft(error: unknown): boolean {
 
 function isNodeId(text: string): boolean {
   return /^[0-9a-f]{128}$/.test(text)
+}
+
+function withoutReceipt(code: number): ConsensusResult {
+  return { receipt: undefined, code, message: resultCodeMessage(code) }
 }
 
 function refusal(code: number): SystemContractError {
