@@ -151,6 +151,8 @@ export const BANKS = {
     )
     const replace = `account replace ${old.address} ${fresh.address}`
     expect(await warningOf(bank, replace)).toContain('repeat this with --call-unknown-tokens')
+    const takeOver = `loadAccount ${fresh.address0x}; takeOverAssets ${old.address0x}`
+    expect(await consoleError(bank, takeOver)).toContain('you have not agreed')
     expect(await token.call('balanceOf', fresh.address)).toEqual([0n])
     expect(await outputOf(bank, `${replace} --call-unknown-tokens`)).toContain('have moved')
     expect(await token.call('balanceOf', fresh.address)).toEqual([1000n])
@@ -172,9 +174,7 @@ export const BANKS = {
     })
     expect(await consoleError(rival, `takeOverAssets ${old.address0x}`)).toContain(fresh.address)
 
-    const takeOver = `loadAccount ${fresh.address0x}; takeOverAssets ${old.address0x}`
-    expect(await consoleError(bank, takeOver)).toContain('you have not agreed')
-    await consoleOutput(bank, `${takeOver} ${token.address0x}`)
+    await consoleOutput(bank, takeOver)
     expect(await token.call('balanceOf', fresh.address)).toEqual([1000n])
     await expectMoves(old, fresh)
     // The role of a minter follows too.
