@@ -13,7 +13,13 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { errorsOf, openBrowser, whyNoBrowser } from '../../web/test/browser.ts'
 import { invitationsIn, TestAlliance } from './alliance/fixture.ts'
 import type { Machine } from './alliance/machines.ts'
-import { confirmInvoices, payInParts, paySoldInvoice, prepay } from './business-pages/invoices.ts'
+import {
+  clearPrepayment,
+  confirmInvoices,
+  payInParts,
+  paySoldInvoice,
+  prepay,
+} from './business-pages/invoices.ts'
 import {
   cancelWorkbook,
   chooseColumns,
@@ -427,6 +433,7 @@ describe.skipIf(reason !== undefined)(`business in a browser${note}`, () => {
     it('cancels the rows of a workbook', () => cancelWorkbook(month))
     it('has a statement that names the invoices', () => readStatement(month))
     it('pays the buyer of a sold invoice', () => paySoldInvoice(month))
+    it('clears a prepayment that no invoice has claimed', () => clearPrepayment(month))
 
     it('has shown no error in any browser', () => {
       // The test has caused these refusals and losses itself.

@@ -65,7 +65,11 @@ export function operationsOf(error: unknown): readonly Operation[] | undefined {
 }
 
 /** A clerk must understand a refusal with one of these codes, so it needs a reason, and with that a Chinese text. */
-type CodeWithReason = `SERVICE_${'REFUSED' | 'NOT_FOUND' | 'NOT_READY' | 'FAILED'}`
+type CodeWithReason =
+  | 'SERVICE_REFUSED'
+  | 'SERVICE_NOT_FOUND'
+  | 'SERVICE_NOT_READY'
+  | 'SERVICE_FAILED'
 
 /** Throws for an outage, damaged data or a malformed request of a program. Pages show the text of its code. */
 export function fail(code: Exclude<ServiceErrorCode, CodeWithReason>, message: string): never {

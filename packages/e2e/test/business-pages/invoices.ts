@@ -133,7 +133,7 @@ export async function paySoldInvoice(month: Month): Promise<void> {
   await month.press(dialog(clerk), CONFIRM)
   await month.sees(dialog(clerk), ['so it takes no part', '不能分期支付'])
   await month.check(clerk, 'web-sold')
-  await month.press(dialog(clerk), ['Cancel', '取消'])
+  await month.press(dialog(clerk), ['Close', '关闭'])
   await month.press(invoice, REPAY)
   await month.press(dialog(clerk), CONTINUE)
   await sees(dialog(clerk), 'River Motors')
@@ -149,4 +149,15 @@ export async function paySoldInvoice(month: Month): Promise<void> {
   await month.confirm(approver, DONE, APPROVE)
   await sees(month.panel(financier, ['Recent payments', '最近的转账']), /^1,600,000.00/)
   await invoice.waitFor({ state: 'detached' })
+}
+
+export async function clearPrepayment(month: Month): Promise<void> {
+  const { clerk } = month.people
+  const number = month.say(['PO-9105', 'PO-9205'])
+  await enterPayment(month, month.say(['77', '78']), { invoiceNumber: number })
+  await month.confirm(clerk)
+  const prepayment = month.invoice(clerk, number)
+  await month.press(prepayment, ['Clear', '核销'])
+  await month.press(dialog(clerk), CONFIRM)
+  await prepayment.waitFor({ state: 'detached' })
 }
