@@ -22,6 +22,8 @@ const DOCUMENT_AGE_MS = 30_000
 const DOCUMENT_CHECK_MS = 2000
 /** Give up on the missing documents if their number has not changed for this long. */
 const NO_PROGRESS_MS = 120_000
+/** A node that has just been started gets this long to connect. */
+const CONNECT_MS = 30_000
 
 /** The arguments of `bcos-ts group assign`. */
 export interface AssignRequest {
@@ -127,15 +129,17 @@ function transportOf(folder: string): Transport {
 async function untilFollowed(
   folder: string,
   number: number,
-  { onProgress }: AssignParts,
+  { clock, onProgress }: AssignParts,
   needsAll: boolean,
 ): Promise<GroupView> {
+  const connectedByMs = clock.nowMs() + CONNECT_MS
   const groupIn = (view: AllianceView) => view.groups.find((one) => one.number === number)!
   const reasonToWait = (view: AllianceView): string | undefined => {
     const { name, chain, assignedNode } = groupIn(view)
     if (chain === undefined) return `the node fetches ${name}`
     const own = chain.nodes.filter((one) => one.name === view.self)
     const assigned = own.find(({ nodeId }) => nodeId === assignedNode)
+    if (assigned?.isOnline === false && clock.nowMs() < connectedByMs) return 'the node connects'
     if (assigned?.isOnline === false)
       throw new RefusedError(
         `the node ${assignedNode?.slice(0, 8)}… is offline; start it, and repeat this`,
