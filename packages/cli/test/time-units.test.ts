@@ -21,6 +21,8 @@ import { bcosTs } from './support.ts'
 const folder = mkdtempSync(join(tmpdir(), 'bcos-ts-'))
 const SOURCES = {
   Lock: 'contract Lock { uint public opensAt = block.timestamp + 1 hours; }',
+  Until: `contract Until { uint opensAt; constructor(uint at) { opensAt = at; }
+    function isOpen() public view returns (bool) { return block.timestamp >= opensAt; } }`,
   Divided: `// block.timestamp counts milliseconds
     contract Divided { uint public opensAt = block.timestamp / 1000 + 1 hours; }`,
 }
@@ -46,10 +48,12 @@ afterAll(async () => {
 })
 
 const clientOf = ({ url }: Chain) => new Client({ transport: httpTransport({ url }) })
+const artifactOf = (name: string) =>
+  readArtifact(readFileSync(join(folder, `${name}.json`), 'utf8'))
 
 it('a program deploys a lock of one hour only where it lasts an hour', async () => {
   const minutesOf = async (node: Chain, name: string): Promise<number> => {
-    const artifact = readArtifact(readFileSync(join(folder, `${name}.json`), 'utf8'))
+    const artifact = artifactOf(name)
     const init = { client: clientOf(node), account: generateAccount(standardSuite) }
     const lock = await Contract.deploy(init, artifact)
     return Math.round((Number(await lock.read('opensAt')) - systemClock.nowMs() / 1000) / 60)
@@ -65,7 +69,7 @@ it('a program deploys a lock of one hour only where it lasts an hour', async () 
 
 it('a program that has only the bytecode gets the same refusal, and can overrule it', async () => {
   const deploy = (name: string, options?: DeployOptions) => {
-    const artifact = readArtifact(readFileSync(join(folder, `${name}.json`), 'utf8'))
+    const artifact = artifactOf(name)
     const init = {
       client: clientOf(plain),
       account: generateAccount(standardSuite),
@@ -79,6 +83,25 @@ it('a program that has only the bytecode gets the same refusal, and can overrule
   })
   await expect(deploy('Divided')).resolves.toBeInstanceOf(Contract)
   await expect(deploy('Lock', { countsMilliseconds: true })).resolves.toBeInstanceOf(Contract)
+})
+
+it('a lock that gets its time as an argument is refused too, also as bytecode', async () => {
+  const artifact = artifactOf('Until')
+  const init = { client: clientOf(plain), account: generateAccount(standardSuite) }
+  await expect(Contract.deploy(init, artifact, [1_900_000_000n])).rejects.toThrow(
+    /an operand of block.timestamp in \S*Until.sol:3 probably counts seconds/,
+  )
+  await expect(
+    Contract.deploy({ ...init, abi: artifact.abi }, artifactCode(artifact), [1_900_000_000n]),
+  ).rejects.toMatchObject({ code: 'SDK_TIME_UNIT' })
+})
+
+it('the node refuses a time unit to a client that checks nothing, as the official SDKs do', async () => {
+  const send = (node: Chain, name: string) =>
+    clientOf(node).send(generateAccount(standardSuite), { data: artifactCode(artifactOf(name)) })
+  await expect(send(plain, 'Lock')).rejects.toThrow(/3600 looks like seconds/)
+  await expect(send(plain, 'Divided')).resolves.toMatchObject({ status: 0 })
+  await expect(send(ethereum, 'Lock')).resolves.toMatchObject({ status: 0 })
 })
 
 it.each(['deploy @.sol', 'deploy @.json', 'deployByCNS @.sol 1'])(

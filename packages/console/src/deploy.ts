@@ -5,7 +5,7 @@
 import { createHash } from 'node:crypto'
 import { concatBytes, fromHex } from '@bcos-ts/common'
 import { encodeAbi } from '@bcos-ts/protocol/abi'
-import { assertTimeUnitsFit, publishedData } from '@bcos-ts/sdk/internal'
+import { assertTimeUnitsFit, publishedData, timeMarkOf } from '@bcos-ts/sdk/internal'
 import { type CompiledContract, linkCode } from '@bcos-ts/solidity'
 import { parseAbiValues } from './abi-value.ts'
 import { ConsoleStateError } from './errors.ts'
@@ -133,12 +133,13 @@ async function send(
   const group = await session.chainGroup()
   const { name, abi, errors = [] } = compiled
   const known = [...abi, ...errors]
-  const published = option !== undefined && {
-    extraData: publishedData({ name, source: sourceFor(compiled, option) }, known),
-  }
+  const extraData =
+    option === undefined
+      ? timeMarkOf(compiled)
+      : publishedData({ name, source: sourceFor(compiled, option) }, known)
   const { contractAddress: address, transactionHash } = await client.send(
     account,
-    { data, ...published },
+    { data, extraData },
     known,
   )
   const deployment = { ...group, name, address, timeMs: session.clock.nowMs() }

@@ -1,7 +1,8 @@
+import { join } from 'node:path'
 import { until } from '@bcos-ts/common/internal/testing'
 // @module-tag long
 /** A member gives a group to its further node, and goes on using the folder of its first node. */
-import { Client, httpTransport } from '@bcos-ts/sdk'
+import { Client } from '@bcos-ts/sdk'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { TestAlliance } from './alliance/fixture.ts'
 import type { Machine } from './alliance/machines.ts'
@@ -12,7 +13,13 @@ let machine: Machine
 let nodes: TwoNodes
 
 const clientAt = (node: 0 | 1) =>
-  new Client({ transport: httpTransport({ url: nodes.urls[node] }), groupId: 2 })
+  new Client({
+    transport: alliance.transportOf(
+      node,
+      join(machine.folder, node === 0 ? 'alliance' : 'alliance-2'),
+    ),
+    groupId: 2,
+  })
 const inConsole = (command: string) => machine.run('console', 'alliance', '-g', '2', '-c', command)
 const statusAt = async (node: 0 | 1, group: number) =>
   (await clientAt(node).node.queryGroupStatus(group)).status

@@ -12,14 +12,7 @@ import { until } from '@bcos-ts/common/internal/testing'
 import { standardSuite } from '@bcos-ts/crypto'
 import { connectAgent } from '@bcos-ts/provision/internal/organisation'
 import { compiledContract } from '@bcos-ts/relay'
-import {
-  addressOf,
-  Client,
-  Contract,
-  everyItem,
-  generateAccount,
-  httpTransport,
-} from '@bcos-ts/sdk'
+import { addressOf, Client, Contract, everyItem, generateAccount } from '@bcos-ts/sdk'
 import {
   type DatabaseServer,
   startDatabaseServer,
@@ -58,8 +51,8 @@ const script = (machine: Machine, name: string) =>
   promisify(execFile)('sh', [join(folderOf(machine), name)])
 
 function clientOf(machine: Machine, groupId = GROUP): Client {
-  const url = alliance.rpcUrlOf(all.indexOf(machine))
-  return new Client({ transport: httpTransport({ url }), groupId, suite: standardSuite })
+  const transport = alliance.transportOf(all.indexOf(machine))
+  return new Client({ transport, groupId, suite: standardSuite })
 }
 
 /** Waits until both groups have exactly these sealers. */

@@ -2,7 +2,7 @@
 /** One organisation on its way into production: closed ports, names, the doctor, and restarts after a crash. */
 import { spawn, spawnSync } from 'node:child_process'
 import { once } from 'node:events'
-import { existsSync, readdirSync, readFileSync } from 'node:fs'
+import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { eventually, until } from '@bcos-ts/common/internal/testing'
 import { serviceInitOf } from '@bcos-ts/provision/internal/organisation'
@@ -24,6 +24,12 @@ let watcher: ReturnType<typeof spawn> | undefined
 
 beforeAll(async () => {
   await bank.create('bank-a')
+  // A member from an earlier release has open ports.
+  stopAll()
+  const config = join(folder, 'node0/config.ini')
+  writeFileSync(config, readFileSync(config, 'utf8').replace(/^ *anonymous_methods=none\n/m, ''))
+  await bank.script('start_all.sh')
+  await eventually(() => serviceInitOf(folder)!.host.groups())
   await bank.do('group', 'create', 'Trade', '--hidden-transfers')
 })
 

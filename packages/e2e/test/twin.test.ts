@@ -10,7 +10,7 @@ import { standardSuite } from '@bcos-ts/crypto'
 import { connectAgent } from '@bcos-ts/provision/internal/organisation'
 import { isWaiting } from '@bcos-ts/provision/internal/twin'
 import { compiledContract } from '@bcos-ts/relay'
-import { Client, Contract, everyItem, generateAccount, httpTransport } from '@bcos-ts/sdk'
+import { Client, Contract, everyItem, generateAccount } from '@bcos-ts/sdk'
 import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest'
 import { type Cable, layCable } from './alliance/cable.ts'
 import { TestAlliance } from './alliance/fixture.ts'
@@ -30,8 +30,8 @@ let cable: Cable
 let payments: Payments
 let token: string
 
-const portsOf = (site: string): number[] =>
-  alliance.portsOf([FIRST, PARTNER, SECOND].findIndex((one) => one === site))
+const slotOf = (site: string): number => [FIRST, PARTNER, SECOND].findIndex((one) => one === site)
+const portsOf = (site: string): number[] => alliance.portsOf(slotOf(site))
 const read = (site: string, file: string): string =>
   readFileSync(join(alliance.folder, site, file), 'utf8').trim()
 const script = (site: string, name: string) =>
@@ -41,8 +41,8 @@ const waits = (site: string): boolean =>
   isWaiting(join(alliance.folder, site, 'node0'), systemClock.nowMs())
 
 function clientOf(site: string): Client {
-  const url = `http://127.0.0.1:${portsOf(site)[2]}`
-  return new Client({ transport: httpTransport({ url }), groupId: 2, suite: standardSuite })
+  const transport = alliance.transportOf(slotOf(site), join(alliance.folder, site))
+  return new Client({ transport, groupId: 2, suite: standardSuite })
 }
 
 function editTwin(from: string, to: string): void {

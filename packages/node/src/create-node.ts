@@ -38,6 +38,7 @@ import { GroupManager } from './groups/group-manager.ts'
 import type { GroupRegistry } from './groups/group-registry.ts'
 import { openGroup } from './groups/open-group.ts'
 import { getsThread, openWorkerGroup } from './groups/open-worker-group.ts'
+import { withWayBack } from './groups/way-back.ts'
 import { SIGNATURE_DEADLINE_MS } from './open-keys.ts'
 import { guardedParts } from './parts/guarded-parts.ts'
 import type { LoadedParts } from './parts/load-parts.ts'
@@ -133,7 +134,8 @@ export function createNode(given: NodeOptions): BcosNode {
     isConnected: (nodeId) => network.isConnected(nodeId),
     timers,
     onFailure: init.onFailure,
-    open: (settings) => {
+    open: (stored) => {
+      const settings = init.encryption === undefined ? withWayBack(stored, logger) : stored
       const { groupId } = settings.genesis
       flow.configure(groupId, settings.config.flow)
       const components: GroupComponents = {

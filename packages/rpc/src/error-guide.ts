@@ -173,6 +173,13 @@ export const rpcErrorGuide: Readonly<Record<RpcErrorCode, ErrorGuide>> = {
     remedy:
       'Send the same bytes again, to this node or another one. They are executed only once. `getTransactionReceipt` shows whether the transaction is in a block.',
   },
+  RPC_TIME_UNIT: {
+    cause:
+      'A new contract calculates with `block.timestamp` and has a duration in seconds, such as `1 days`. Blocks count milliseconds in a group without the extension `ethereum`.',
+    evidence: 'Error -100005 for a deployment in a group with `safe_rules`. It names the number.',
+    remedy:
+      'Use `block.timestamp / 1000`. If the contract is correct, give its transaction the `extraData` `block.timestamp counts milliseconds`. The consoles and the SDK of bcos-ts do that for a contract whose file has this comment.',
+  },
   RPC_NOT_FORWARDED: {
     cause:
       'The group is assigned to another node of this organisation. That node is stopped, has no connection to this one, or has not answered within 60 s.',

@@ -39,6 +39,7 @@ const FAILURES = {
   RPC_NOT_HELD: [-100_003, 'The transaction waits in this node alone, as far as it knows'],
   RPC_MANAGEMENT_TOKEN: [-100_002, 'Groups and peers are changed with the token of this node'],
   RPC_NOT_FORWARDED: [-100_004, 'The node that executes group '],
+  RPC_TIME_UNIT: [-100_005, 'The contract is not deployed'],
   RPC_NO_INDEX: [
     -100_010,
     'This server has no index of the group: a node needs index.enable=true; query servers and dev --ethereum have none',

@@ -117,11 +117,11 @@ const GUIDE = {
   },
   SDK_TIME_UNIT: {
     cause:
-      'A contract reads `block.timestamp` and has a time unit such as `1 hours`, which counts seconds. Blocks count milliseconds in a group without the extension `ethereum`.',
+      'A contract calculates with `block.timestamp`, or reads it and has a time unit such as `1 hours`. Such code usually counts seconds, but blocks count milliseconds in a group without the extension `ethereum`.',
     evidence:
-      'Thrown before a deployment is sent, with the file and the line of a time unit. In bytecode, the client finds a number such as 86400.',
+      'Thrown before a deployment is sent, with the file and the line. In bytecode, the client finds a sum, a comparison, or a number such as 86400.',
     remedy:
-      'Use `block.timestamp / 1000`, also in imported files, and then add the line `// block.timestamp counts milliseconds` to the file of the contract. For correct code of another compiler, set `countsMilliseconds` to `true` in its artifact or in the options of `Contract.deploy`. Or use a group with the extension `ethereum`.',
+      'Use `block.timestamp / 1000` wherever it meets seconds, also in imported files, and then add the line `// block.timestamp counts milliseconds` to the file of the contract. For correct code of another compiler, set `countsMilliseconds` to `true` in its artifact or in the options of `Contract.deploy`. Or use a group with the extension `ethereum`.',
   },
   SDK_OTHER_SUITE: {
     cause:

@@ -23,7 +23,7 @@ export {
   withRefusalAsCode,
 } from './services/system-contract.ts'
 export { uploadDocument } from './documents/documents.ts'
-export { assertTimeUnitsFit } from './contract/time-units.ts'
+export { assertTimeUnitsFit, timeMarkOf } from './contract/time-units.ts'
 export { functionNamed } from './contract/find-item.ts'
 export {
   type AbiArgument,

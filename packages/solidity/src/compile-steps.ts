@@ -12,7 +12,7 @@ import { outlineOf } from './scan.ts'
 import { OTHER_HASH, sm3Source } from './sm3-source.ts'
 import {
   countsMilliseconds,
-  mayHaveTimeUnits,
+  mayReadTime,
   type ParsedSource,
   type SyntaxNode,
   timeUnitFinder,
@@ -245,7 +245,7 @@ function inputFor(compiler: CompilerChoice, request: CompileRequest, isFallback:
   const { sources, suite } = request
   const selected = ['abi', 'evm.bytecode.object', 'evm.bytecode.linkReferences']
   if (isFallback) selected.push('evm.methodIdentifiers')
-  const trees = sources.values().some(mayHaveTimeUnits) && { '': ['ast'] }
+  const trees = sources.values().some(mayReadTime) && { '': ['ast'] }
   return JSON.stringify({
     language: 'Solidity',
     sources: Object.fromEntries([...sources].map(([unit, text]) => [unit, sourceFor(text, suite)])),

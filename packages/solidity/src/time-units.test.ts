@@ -68,6 +68,33 @@ describe.each(['0.4.25', '0.5.2', '0.6.10', '^0.8.0'])('Solidity %s', (version) 
   })
 
   it.each([
+    'uint at; function f() public view { require(block.timestamp >= at); }',
+    'uint at; function f(uint wait) public { at = block.timestamp + wait; }',
+    'uint at; function f() public { at += block.timestamp; }',
+    'function f(uint at) public view { uint t = uint64(block.timestamp); require(t > at); }',
+    'function f(uint at) public view { uint t; t = block.timestamp; require(t > at); }',
+    'function f(uint at) public view { require(time() > at); } function time() public view returns (uint) { return block.timestamp; }',
+    'function f() public view returns (uint) { return vested(block.timestamp); } function vested(uint t) internal pure returns (uint) { return t; }',
+  ])('reports a calculation with the time: %s', (body) => {
+    expect(timeUnitOf(version, `contract A { ${body} }`)).toBe(
+      'an operand of block.timestamp in A.sol:2 probably',
+    )
+  })
+
+  it.each([
+    [
+      'a contract that records the time',
+      `contract A { struct S { uint at; } S[] all; uint[] times; mapping(uint => uint64) at; uint last; event E(uint at);
+        function f(uint n) public returns (uint, bytes32) {
+          uint t = block.timestamp; all.push(S(t)); times.push(t); at[n] = uint64(block.timestamp); last = t; emit E(block.timestamp);
+          return (t, keccak256(abi.encodePacked(block.timestamp))); } }`,
+      '',
+    ],
+    [
+      'a contract that divides the time',
+      'contract A { function f(uint at) public view { require(block.timestamp / 1000 > at); } }',
+      '',
+    ],
     [
       'comments and texts',
       `contract A { ${READS} string s = "1 days"; /* 1 days */ }`,

@@ -215,7 +215,6 @@ async function createAlliance(
   const request = {
     ...(await machineOf(flags)),
     name,
-    hasClosedPorts: (founding ?? flags.backupTo) !== undefined,
     isGuomi: flags.guomi === true,
     origin,
     protection: flags.cppNodes === true ? 'committee' : 'closed',
@@ -342,7 +341,6 @@ async function createCandidate(
     name,
     isGuomi: suite.name === 'guomi',
     keyManager: flags.keyManager,
-    hasClosedPorts: flags.backupTo !== undefined,
     origin: { kind: 'candidate', invitation },
   } as const
   // Only the offer of the inviting member shows that the invitation is for a new root key.

@@ -179,7 +179,6 @@ export class LocalAlliance {
       folder: this.folderOf(name),
       host: HOST,
       ports: this.#ports[MEMBERS.indexOf(name)],
-      hasClosedPorts: true,
       ...(isFounder && { backups: { destination: join(folder, 'backups') } }),
     }
     return this.#launch(() =>

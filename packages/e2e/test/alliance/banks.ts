@@ -6,15 +6,7 @@ import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { until } from '@bcos-ts/common/internal/testing'
 import { standardSuite } from '@bcos-ts/crypto'
-import {
-  type Account,
-  addressOf,
-  Client,
-  Contract,
-  generateAccount,
-  httpTransport,
-  Tables,
-} from '@bcos-ts/sdk'
+import { type Account, addressOf, Client, Contract, generateAccount, Tables } from '@bcos-ts/sdk'
 import { compileContract, sourcesOfFile } from '@bcos-ts/solidity'
 import type { TestAlliance } from './fixture.ts'
 import type { Machine } from './machines.ts'
@@ -83,7 +75,7 @@ export async function startBanks(alliance: TestAlliance): Promise<Banks> {
   await b.do('account', 'register', trade.address, '--label', 'trade finance')
 
   const client = new Client({
-    transport: httpTransport({ url: alliance.rpcUrlOf(0) }),
+    transport: alliance.transportOf(0),
     groupId: GROUP,
   })
   const file = join(alliance.folder, 'Settlement.sol')

@@ -7,8 +7,9 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { eventually, until } from '@bcos-ts/common/internal/testing'
 import { connectAgent } from '@bcos-ts/provision/internal/organisation'
+import { httpTransport, type Transport } from '@bcos-ts/sdk'
 import { reservePorts } from '@bcos-ts/testing/servers'
-import { Machine } from './machines.ts'
+import { localTokenOf, Machine } from './machines.ts'
 
 /** Four ports of a node and its agent, and a spare one. */
 const SLOT_PORTS = 5
@@ -40,6 +41,19 @@ export class TestAlliance {
 
   rpcUrlOf(slot: number): string {
     return `http://127.0.0.1:${this.portsOf(slot)[2]}`
+  }
+
+  /** Logs in to the node of a slot as the member's own commands do. Each start of the node changes its token. */
+  transportOf(
+    slot: number,
+    member: string = join(this.machines[slot]!.folder, 'alliance'),
+  ): Transport {
+    const url = this.rpcUrlOf(slot)
+    return {
+      request: (method, params) =>
+        httpTransport({ url, token: localTokenOf(member) }).request(method, params),
+      close: () => Promise.resolve(),
+    }
   }
 
   /** An empty machine. `options` go to its `alliance create` or `alliance join`. */

@@ -54,13 +54,22 @@ function removeNamespaces(): false {
  */
 const RELAY = `(async () => {
   for await (const line of require('node:readline').createInterface(process.stdin)) {
-    const { port, body } = JSON.parse(line)
-    const answer = await fetch('http://127.0.0.1:' + port, { method: 'POST', body })
+    const { port, body, headers } = JSON.parse(line)
+    const answer = await fetch('http://127.0.0.1:' + port, { method: 'POST', body, headers })
       .then((response) => response.json())
       .catch(() => ({}))
     console.log(JSON.stringify(answer))
   }
 })()`
+
+/** The token with which a member's own commands log in to its node. A stopped node has none. */
+export function localTokenOf(member: string): string {
+  try {
+    return readFileSync(join(member, 'node0', 'local.token'), 'utf8').trim()
+  } catch {
+    return 'none'
+  }
+}
 
 interface Relay {
   /** Resolves with the result; `undefined` without an answer. */
@@ -144,7 +153,8 @@ export class Machine {
     const port = /jsonrpc_listen_port=(\d+)/.exec(config)?.[1] ?? ''
     const body = JSON.stringify({ jsonrpc: '2.0', id: 1, method, params })
     this.#relay ??= this.#startRelay()
-    return this.#relay.ask(JSON.stringify({ port, body }))
+    const headers = { Authorization: `Bearer ${localTokenOf(join(this.folder, 'alliance'))}` }
+    return this.#relay.ask(JSON.stringify({ port, body, headers }))
   }
 
   /** One process for all requests, because the start of a process takes longer than a request. */

@@ -34,10 +34,14 @@ export function encodeDescription({ name, abi, source }: ContractDescription): U
   return concatBytes(MARK, utf8(JSON.stringify({ name, abi, source })))
 }
 
+/** Whether `extraData` begins as a description does. */
+export const isDescription = (extraData: Uint8Array): boolean =>
+  equalBytes(extraData.subarray(0, MARK.length), MARK)
+
 /** `undefined` for other data, and for a description that is not valid. Anybody can have written it. */
 export function decodeDescription(extraData: Uint8Array): ContractDescription | undefined {
   extraData = bytesArgument(extraData, 'extraData')
-  if (!equalBytes(extraData.subarray(0, MARK.length), MARK)) return undefined
+  if (!isDescription(extraData)) return undefined
   try {
     const text = fromUtf8(extraData.subarray(MARK.length))
     const { name, abi, source } = recordOf(JSON.parse(text))

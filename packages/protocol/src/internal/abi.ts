@@ -26,7 +26,13 @@ export { type ArtifactCode, codeTextOf, linkedCode, type LinkReferences } from '
 export { encodeArguments, nameStructs, toAbiValues, withNames } from '../abi/values.ts'
 export { decodeErrorText, encodeErrorText } from '../abi/contract.ts'
 export { type AbiType, parseAbiType } from '../abi/type.ts'
-export { decodeDescription, describedBy, encodeDescription } from '../abi/description.ts'
+export {
+  decodeDescription,
+  describedBy,
+  encodeDescription,
+  isDescription,
+} from '../abi/description.ts'
+export { MILLISECONDS_MARK, timeInCode } from '../abi/time-in-code.ts'
 export { TOKEN_ABIS } from '../abi/tokens.ts'
 export { argumentsOf } from '../abi/event-arguments.ts'
 export { nativeAbi, nativeAbiAddresses } from '../abi/native.ts'

@@ -1,8 +1,8 @@
-import { decodeAnyTransaction } from '@bcos-ts/protocol/ethereum'
 /**
  * The checks of one 2.x transaction of a client, its answer, and its pushed receipt (protocol/pushes §1).
  * @module
  */
+import { decodeAnyTransaction } from '@bcos-ts/protocol/ethereum'
 import {
   type CryptoSuite,
   Transaction,
@@ -27,6 +27,7 @@ import { parseBytes } from '../params.ts'
 import { receiptProof, transactionProof } from '../views/proof.ts'
 import { receiptText } from '../views/receipt-bytes.ts'
 import { receiptView, refusalView } from '../views/receipt.ts'
+import { assertTimeUnitsFit } from './time-units.ts'
 
 /** A refusal of the pool is thrown, or pushed as a receipt where refusals come later. */
 export const OF_2X: SubmissionKind = {
@@ -39,6 +40,8 @@ export const OF_2X: SubmissionKind = {
     const { call } = request
     const transaction = decoded ?? decodeAnyTransaction(rawOf(request), call.suite)
     assertSigned(transaction, call)
+    if (transaction.isCreation)
+      assertTimeUnitsFit(transaction, groupOf(call, request.groupId).chain)
     return transaction
   },
   settle: ({ call, onOutcome }, transaction, result) => {

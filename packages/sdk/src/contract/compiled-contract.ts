@@ -12,8 +12,8 @@ export interface CompiledContract {
   /** Errors of other contracts in the sources, which this one may pass on. */
   readonly errors?: readonly AbiErrorItem[]
   /**
-   * Where a contract that reads `block.timestamp` has a time unit, such as `1 hours in Lock.sol:7`. Absent with
-   * `countsMilliseconds`.
+   * Where a contract that reads `block.timestamp` has a time unit, such as `1 hours in Lock.sol:7`, or else calculates
+   * with the time. Absent with `countsMilliseconds`.
    */
   readonly timeUnit?: string | undefined
   /** Whether its file has the line `// block.timestamp counts milliseconds`. */

@@ -43,7 +43,7 @@ import { type DecodedInput, decodeInput } from './decode-input.ts'
 import { topicsOf } from './event-filter.ts'
 import { eventNamed, functionNamed } from './find-item.ts'
 import { type DeployOptions, publishedData } from './registration.ts'
-import { assertTimeUnitsFit } from './time-units.ts'
+import { assertTimeUnitsFit, timeMarkOf } from './time-units.ts'
 
 /** What a contract needs besides its address. `account` signs its transactions and is the caller of its calls. */
 export interface ContractInit<TAbi extends AnyAbi = Abi> {
@@ -180,14 +180,11 @@ export class Contract<const TAbi extends AnyAbi = Abi> {
       code,
       encodeArguments(constructor ?? { type: 'constructor' }, listOf(args)),
     )
-    if (countsMilliseconds !== true)
-      await assertTimeUnitsFit(client, {
-        ...(isArtifact && given),
-        name: isArtifact ? given.contractName : undefined,
-        code,
-      })
-    const published = publish && { extraData: publishedData(publish, abi) }
-    const receipt = await client.send(account, { data, ...published }, abi)
+    const timed = isArtifact ? { ...given, name: given.contractName, code } : { code }
+    const contract = { ...timed, ...(countsMilliseconds === true && { countsMilliseconds }) }
+    await assertTimeUnitsFit(client, contract)
+    const extraData = publish ? publishedData(publish, abi) : timeMarkOf(contract)
+    const receipt = await client.send(account, { data, extraData }, abi)
     return new Contract(receipt.contractAddress, { client, account, abi })
   }
 

@@ -1,6 +1,6 @@
+import { MILLISECONDS_MARK, timeInCode } from '@bcos-ts/protocol/internal/abi'
 import type { Client } from '../client/client.ts'
 import { SdkError } from '../errors.ts'
-import { secondsInCode } from './seconds-in-code.ts'
 
 /** What is known of the way in which a contract counts time. */
 interface TimedContract {
@@ -19,7 +19,7 @@ class TimeUnitError extends SdkError<
     super(
       'SDK_TIME_UNIT',
       `${name} is not deployed: ${timeUnit} counts seconds, but block.timestamp counts milliseconds in this group, so the time would pass 1000 times too fast. ` +
-        `Use block.timestamp / 1000, and then add the line "// block.timestamp counts milliseconds" to the file of ${name}. ` +
+        `Use block.timestamp / 1000 wherever it meets seconds, and then add the line "// block.timestamp counts milliseconds" to the file of ${name}. ` +
         'For correct code of another compiler, set "countsMilliseconds": true in its artifact or in the options of Contract.deploy. ' +
         'Or use a group with the extension ethereum, such as that of "bcos-ts dev --ethereum"',
       { details: { name, timeUnit } },
@@ -30,9 +30,14 @@ class TimeUnitError extends SdkError<
 function timeUnitOf({ code, timeUnit, countsMilliseconds }: TimedContract): string | undefined {
   if (countsMilliseconds === true) return undefined
   if (timeUnit !== undefined) return timeUnit
-  const seconds = secondsInCode(code)
-  return seconds === undefined ? undefined : `the number ${seconds} in its code probably`
+  const { seconds, isCalculated } = timeInCode(code) ?? {}
+  if (seconds !== undefined) return `the number ${seconds} in its code probably`
+  return isCalculated === true ? 'an operand of block.timestamp in its code probably' : undefined
 }
+
+/** Returns the `extraData` of a deployment that publishes nothing. It tells the node that the contract handles milliseconds. */
+export const timeMarkOf = ({ countsMilliseconds }: TimedContract): Uint8Array =>
+  countsMilliseconds === true ? MILLISECONDS_MARK : new Uint8Array()
 
 /** Throws `SDK_TIME_UNIT` for a contract that counts seconds, unless the blocks of the group do so too. */
 export async function assertTimeUnitsFit(client: Client, contract: TimedContract): Promise<void> {

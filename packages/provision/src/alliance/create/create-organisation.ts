@@ -61,7 +61,7 @@ export interface OrganisationRequest extends Pick<
   readonly backups?: BackupRequest | undefined
   /** `HOST:PORT` of a key manager. With it, the folder is encrypted before any key is written. */
   readonly keyManager?: string | undefined
-  /** Whether the organisation's node serves only authenticated clients. @default false */
+  /** Whether the organisation's node serves only authenticated clients. @default true */
   readonly hasClosedPorts?: boolean | undefined
 }
 
@@ -116,7 +116,7 @@ export async function createOrganisation(
       : await askInviter({ ...settings, ...origin, trustee: request.trustee }, files, parts)
   await writeMember(files, folder, { isGuomi, keyManager: request.keyManager })
   if (trustee !== undefined) saveTrusteeChoice(folder, trustee)
-  if (request.hasClosedPorts === true) closePorts(folder)
+  if (request.hasClosedPorts !== false) closePorts(folder)
   await issueNodeCertificates(folder, { isGuomi, nowMs })
   const started = await startBackups?.(clock).catch((error: unknown) => {
     // The first backup failed. Removing the folder is safe, because none of its keys has been used yet.
