@@ -8,7 +8,7 @@ import type { ServiceCall } from './call.ts'
 import { query } from './chain/contracts.ts'
 import { findDocument, listDocuments, shownDocument } from './chain/documents.ts'
 import { listLinks } from './chain/links.ts'
-import { fail, refuse, ServiceError } from './errors.ts'
+import { fail, ServiceError } from './errors.ts'
 import type { GroupContext } from './group-context.ts'
 import { claimOf } from './invoices/claims.ts'
 import { listReceivables, shownWithSums } from './invoices/lists.ts'
@@ -18,6 +18,7 @@ import { listOffers } from './offers/offers.ts'
 import { isPartlyPaid } from './offers/received-parts.ts'
 import { shownRule } from './operations/approval.ts'
 import { payMany } from './operations/batch.ts'
+import { clearPrepayment } from './operations/clear-prepayment.ts'
 import { listMessages } from './operations/messages.ts'
 import { shownOperation } from './operations/record.ts'
 import { auditedAsset, listAssets, listBalances } from './payments/balances.ts'
@@ -114,10 +115,9 @@ const HANDLERS: Handlers = {
     const { ids, next } = await listPrepayments(context, { cursor, limit })
     return { items: ids.map((id) => shownOperation(context.store.get(id)!)), next }
   },
-  clearPrepayment: async ({ store }, { id }, { actor }) => {
-    const record = store.get(id) ?? refuse('noSuchOperation')
-    await store.invoices.clear(record.id, actor.name)
-    return shownOperation(record)
+  clearPrepayment: async (context, { id }, { actor }) => {
+    await context.operations.findLinkedGroups()
+    return shownOperation(await clearPrepayment(context, context.operations.rule, { id, actor }))
   },
   listOffers,
   query,

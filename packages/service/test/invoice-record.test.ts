@@ -487,6 +487,10 @@ describe('a prepayment that no invoice has claimed', () => {
     expect(await confirmationOf(await arrived({}))).toBe('paidBefore')
     const rest = await arrived({ number: `${invoice.number}-R`, amount: invoice.amount - 400 })
     expect(await confirmationOf(rest)).toBe('goes on')
+    // The amount does not show that this invoice is the rest, so the correction still stops.
+    await chain.confirm(rest.receivable)
+    expect(await prepaid()).toContain(invoice.number)
+    expect(await confirmationOf(await arrived({ amount: invoice.amount }))).toBe('paidBefore')
     await clear(invoice.number)
     expect(await confirmationOf(await arrived({}))).toBe('goes on')
   })
@@ -507,6 +511,13 @@ describe('a prepayment that no invoice has claimed', () => {
     await clear(paid.number)
     expect(await prepaid()).not.toContain(paid.number)
     expect(await confirmationOf(next)).toBe('goes on')
+  })
+
+  it('is all that can be cleared', async () => {
+    const { id } = await payByField(await arrived({}), { amount: '5' })
+    await expect(buyer.call('clearPrepayment', { group, id }, { key: id })).rejects.toThrow(
+      'no finished prepayment',
+    )
   })
 
   it('does not include an offer of a rest that has paid nothing', async () => {
@@ -559,6 +570,18 @@ describe('a request that waits for approval', () => {
   beforeAll(async () => {
     const rule = { group, people: ['ann', 'bo'], limits: [] }
     await as(0).call('setApprovalRule', rule, { key: 'rule', ...known })
+  })
+
+  it('clears a prepayment only for two people of the rule', async () => {
+    const invoiceNumber = 'TWO-90417'
+    const request = { group, to: 'seller', amount: '17', asset: 'eur', invoiceNumber }
+    const { id } = await as(0).call('pay', request, { key: invoiceNumber })
+    await as(1).call('approveOperation', { group, id, wait: 60 }, { key: id, ...known })
+    const clearAs = (by: ServiceClient) => by.call('clearPrepayment', { group, id }, { key: id })
+    for (const by of [buyer, as(0), as(0)]) await expect(clearAs(by)).rejects.toThrow('two people')
+    expect(await prepaid()).toContain(invoiceNumber)
+    await clearAs(as(1))
+    expect(await prepaid()).not.toContain(invoiceNumber)
   })
 
   const sell = ({ receivable }: Invoice) => chain.sell(receivable)

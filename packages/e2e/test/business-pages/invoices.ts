@@ -152,12 +152,16 @@ export async function paySoldInvoice(month: Month): Promise<void> {
 }
 
 export async function clearPrepayment(month: Month): Promise<void> {
-  const { clerk } = month.people
+  const { clerk, approver } = month.people
   const number = month.say(['PO-9105', 'PO-9205'])
   await enterPayment(month, month.say(['77', '78']), { invoiceNumber: number })
   await month.confirm(clerk)
   const prepayment = month.invoice(clerk, number)
   await month.press(prepayment, ['Clear', '核销'])
   await month.press(dialog(clerk), CONFIRM)
+  await sees(dialog(clerk), new RegExp(month.say(['Your clearance is noted', '已记录您的核销'])))
+  await month.press(dialog(clerk), ['Cancel', '取消'])
+  await month.press(month.invoice(approver, number), ['Clear', '核销'])
+  await month.press(dialog(approver), CONFIRM)
   await prepayment.waitFor({ state: 'detached' })
 }

@@ -71,7 +71,6 @@ interface ActionStore {
     forgetNumbered(id: string): void
     isCleared(id: string): boolean
     confirmationOf(receivable: number): StoredPayment | undefined
-    lastConfirmationMs(creditor: string, amount: string): number
     paidInParts(creditor: string): readonly number[]
     setPaidInParts(creditor: string, receivable: number, isListed: boolean): void
     compareQueued(

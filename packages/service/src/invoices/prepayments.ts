@@ -4,7 +4,6 @@
  * @module
  */
 import type { ScopeWithStore, StoredPayment } from '../chain/action.ts'
-import { amountText } from '../chain/amounts.ts'
 import type { Debt } from '../chain/group-memory.ts'
 import { foldedNumber, namedNumberOf } from '../chain/invoice-numbers.ts'
 import { debtsWithNumber, findDebt, membersOf } from './debts.ts'
@@ -23,24 +22,28 @@ const restOf = (scope: ScopeWithStore, creditor: string, invoice: Debt): bigint 
   invoice.units - sumFor(invoice, partsOf(scope, creditor, invoice))
 
 /**
- * Whether the parts of an ended invoice are accounted for. Either it has got exactly its amount, and this member has agreed
- * to it by a confirmation or a rejection. Or another invoice asks for exactly its rest: one that this member has confirmed
- * since, or one with the amount `next`.
+ * Whether the parts of an ended invoice are accounted for: it has got exactly its amount, and this member has agreed to that
+ * by a confirmation or a rejection. An amount never shows that another invoice has deducted them, so only a person says that.
  */
-function isSettled(scope: ScopeWithStore, creditor: string, invoice: Debt, next?: string): boolean {
-  if (invoice.ending === 'repaid') return true
-  const units = restOf(scope, creditor, invoice)
-  if (units <= 0n) return units === 0n && (invoice.isConfirmed || invoice.ending === 'rejected')
-  const rest = amountText(units, invoice)
-  const confirmedMs = scope.store.invoices.lastConfirmationMs(creditor, rest)
-  return rest === next || partsOf(scope, creditor, invoice).every((one) => one.timeMs < confirmedMs)
+const isSettled = (scope: ScopeWithStore, creditor: string, invoice: Debt): boolean =>
+  invoice.ending === 'repaid' ||
+  (restOf(scope, creditor, invoice) === 0n &&
+    (invoice.isConfirmed || invoice.ending === 'rejected'))
+
+/** Whether `next` asks for exactly the unpaid rest of a partly paid invoice, so that it cannot include the parts. */
+function isRestOf(scope: ScopeWithStore, creditor: string, invoice: Debt, next: Debt): boolean {
+  const rest = restOf(scope, creditor, invoice)
+  return invoice.assetId === next.assetId && rest === next.units && rest < invoice.units
 }
 
-/** Returns `waits` if no invoice claims a payment, `open` if an open one does, and `settled` if that has ended. */
+/**
+ * Returns `waits` if no invoice claims a payment, `open` if an open one does, and `settled` if that has ended. A part counts
+ * as settled for the invoice `next` alone, if that asks for the rest.
+ */
 export async function standingOf(
   scope: ScopeWithStore,
   { id, terms }: StoredPayment,
-  next?: Pick<Debt, 'amount'>,
+  next?: Debt,
 ): Promise<'waits' | 'open' | 'settled'> {
   if (scope.store.invoices.isCleared(id)) return 'settled'
   const memberOf = await membersOf(scope)
@@ -49,7 +52,9 @@ export async function standingOf(
     (one) => memberOf(one.creditor.address) === creditor,
   )
   if (invoices.some(({ ending }) => ending === undefined)) return 'open'
-  return invoices.some((one) => isSettled(scope, creditor, one, next?.amount)) ? 'settled' : 'waits'
+  const isAccounted = (one: Debt): boolean =>
+    isSettled(scope, creditor, one) || (next !== undefined && isRestOf(scope, creditor, one, next))
+  return invoices.some(isAccounted) ? 'settled' : 'waits'
 }
 
 /** Yields the other invoices of this creditor for which parts were paid, until their money is accounted for. */
@@ -91,11 +96,8 @@ export async function invoiceWithRest(
   creditor: string,
   invoice: Debt,
 ): Promise<Debt | undefined> {
-  for await (const other of paidInParts(scope, creditor, invoice)) {
-    const rest = restOf(scope, creditor, other)
-    const isOpen = other.ending === undefined && other.assetId === invoice.assetId
-    if (isOpen && rest === invoice.units && rest < other.units) return other
-  }
+  for await (const other of paidInParts(scope, creditor, invoice))
+    if (other.ending === undefined && isRestOf(scope, creditor, other, invoice)) return other
   return undefined
 }
 

@@ -17,6 +17,7 @@ import {
 } from '../chain/invoice-numbers.ts'
 import { addNumber, keysOf, type NumberEntry, type NumberStore } from '../chain/number-index.ts'
 import { isAddress } from '../chain/parties.ts'
+import type { Actor } from '../host.ts'
 import { below, type Change, type Journal } from '../store/journal.ts'
 import { isUnbatchedRow } from '../store/list-rows.ts'
 import { mayTakeEffect, type OperationRecord } from './record.ts'
@@ -35,8 +36,6 @@ const OF_DEBTOR = new Set(['confirmReceivable', 'rejectReceivable', 'repayReceiv
  * payments.
  */
 const ONLY_OWN_NUMBER = 'z'
-
-const CONFIRMATIONS_KEPT = 8
 
 const creditorKey = (to = ''): string =>
   isAddress(to) ? to.toLowerCase() : foldedName(to.split('/')[0] ?? '')
@@ -162,20 +161,27 @@ export class InvoiceIndex implements NumberStore {
     return this.#journal.get(`${this.#prefix}cleared/${id}`) !== undefined
   }
 
-  clear(id: string, by: string): Promise<void> {
-    return this.#journal.write([[`${this.#prefix}cleared/${id}`, by]])
+  /** Notes that `actor` clears a prepayment. Resolves with whether those who have done so are enough. */
+  async clear(
+    id: string,
+    actor: Actor,
+    areEnough: (all: readonly Actor[]) => boolean,
+  ): Promise<boolean> {
+    const others = this.#listAt<Actor>(`clearing/${id}`).filter(({ name }) => name !== actor.name)
+    const all = [...others, actor]
+    const isCleared = areEnough(all)
+    const names = all.map(({ name }) => name).join(', ')
+    await this.#journal.write([
+      [`${this.#prefix}clearing/${id}`, isCleared ? undefined : JSON.stringify(all)],
+      [`${this.#prefix}cleared/${id}`, isCleared ? names : undefined],
+    ])
+    return isCleared
   }
 
   /** Returns the confirmation of a receivable that has succeeded, or that needs no further approval. */
   confirmationOf(receivable: number): OperationRecord | undefined {
     const all = this.#operationsAt(`confirmation/${receivable}`)
     return all.find(({ state }) => state !== 'awaitingApproval')
-  }
-
-  /** When this member last asked for a confirmation of this amount that has succeeded. */
-  lastConfirmationMs(creditor: string, amount: string): number {
-    const all = this.#operationsAt(`confirmations/${creditorKey(creditor)} ${amount}`)
-    return Math.max(0, ...all.flatMap(({ state, timeMs }) => (state === 'succeeded' ? timeMs : [])))
   }
 
   /** Returns the receivables of this creditor for which parts were paid, until their money is accounted for. */
@@ -251,7 +257,7 @@ export class InvoiceIndex implements NumberStore {
     const { receivable, invoiceNumber, creditor } = terms
     if (receivable === undefined || invoiceNumber === undefined) return
     addNumber(this, keysOf(invoiceNumber), [receivable, terms.owedAmount ?? terms.amount ?? ''])
-    if (kind === 'confirmReceivable') this.#indexConfirmation(operation)
+    if (kind === 'confirmReceivable') this.#addTo(`confirmation/${receivable}`, id)
     if (creditor === undefined) return
     this.#addTo(namedKey(terms), id)
     this.setPaidInParts(creditor, receivable, true)
@@ -305,14 +311,8 @@ export class InvoiceIndex implements NumberStore {
     })
   }
 
-  /** Only the latest confirmations of each amount are kept, among which one has nearly always succeeded. */
-  #indexConfirmation({ id, terms: { receivable, to, amount } }: Indexed): void {
-    this.#addTo(`confirmation/${receivable}`, id)
-    this.#addTo(`confirmations/${creditorKey(to)} ${amount}`, id, CONFIRMATIONS_KEPT)
-  }
-
-  #addTo(key: string, id: string, countMax = Infinity): void {
-    const ids = [...new Set([...this.#listAt<string>(key), id])].slice(-countMax)
+  #addTo(key: string, id: string): void {
+    const ids = [...new Set([...this.#listAt<string>(key), id])]
     this.#write([[this.#prefix + key, JSON.stringify(ids)]])
   }
 

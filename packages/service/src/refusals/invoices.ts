@@ -119,6 +119,14 @@ export const INVOICE_REFUSALS = {
     'SERVICE_REFUSED',
     'the price of {price} is above the {owed} that receivable {receivable} asks for, so nothing was offered. To offer it all the same, add --overpay (allowsOverpayment in the API)',
   ],
+  noPrepayment: [
+    'SERVICE_REFUSED',
+    'this operation is no finished prepayment; "bcos-ts invoice list --open" lists them',
+  ],
+  clearanceAwaits: [
+    'SERVICE_REFUSED',
+    'your clearance is noted, but the prepayment stays until two people of the approval rule have cleared it',
+  ],
   restOfOpenInvoice: [
     'SERVICE_REFUSED',
     'receivable {receivable} was not confirmed, because it asks for the rest of the partly paid receivable {other}, which is still open. End that first, with "bcos-ts invoice reject {other}" or by its owner. If you owe both, add --in-full (paysInFull in the API)',

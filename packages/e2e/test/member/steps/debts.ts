@@ -5,6 +5,7 @@
 import type {
   ListBatch,
   ListCheck,
+  Operation,
   Payment as ShownPayment,
   Problem,
 } from '@bcos-ts/service/internal'
@@ -112,6 +113,43 @@ export const DEBTS: Moves = {
       await expectRefusal(world, 'confirmations', { receivable, ...owed }, 'was not confirmed')
       const invoice = (await invoices(world)).find(({ number }) => number === receivable)
       await end(world, invoice!, true)
+    },
+  }),
+
+  /** A prepayment has a mistyped invoice number. It stops the invoice with its amount, until enough people have cleared it. */
+  clearPrepayment: move({
+    weights: { orders: 1, rules: 1, losses: 1 },
+    draw: () => ({}),
+    async take(world) {
+      const { model, office, rival } = world
+      const asset = model.money[0] ?? skip()
+      const amount = model.unique(LIMIT)
+      const invoiceNumber = `Typo-${amount}-0`
+      const money = { amount: String(amount), asset: asset.name }
+      await demand(world, 'pay in advance', {
+        payment: { asset, from: 'home', to: 'rival', amount, reference: invoiceNumber },
+        request: ['payments', { ...money, to: 'rival', invoiceNumber }],
+      })
+      const terms = `--number C-${amount} --amount ${amount} --asset ${asset.name}`
+      const receivable = await send(rival, `Mistyped ${amount}`, terms)
+      await expectListed(world, 'awaiting=true', receivable, 'unconfirmed')
+      const find = async () =>
+        (await listOf<Operation>(world, 'business/prepayments')).find(
+          (one) => one.terms.invoiceNumber === invoiceNumber,
+        )
+      const { id } = (await find()) ?? world.report('truth', 'a prepayment is not listed') ?? skip()
+      const people = model.rule === undefined ? (['ann'] as const) : (['ann', 'bo'] as const)
+      for (const person of people) {
+        await expectRefusal(world, 'confirmations', { receivable, ...money }, 'was not confirmed')
+        await office.ask(person, `business/prepayments/${id}/clearance`, {})
+      }
+      const isListed = people.every((one) => model.rule?.people.includes(one) !== false)
+      if (isListed && (await find()) !== undefined) world.report('access', 'a prepayment stays')
+      return end(
+        world,
+        (await invoices(world)).find(({ number }) => number === receivable)!,
+        true,
+      )
     },
   }),
 

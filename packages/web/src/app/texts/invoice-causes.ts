@@ -132,6 +132,11 @@ export const INVOICE_TEXTS: CauseTexts<InvoiceReason> = {
     'The price of {price} is above the {owed} that the invoice asks for.',
     '报价 {price} 高于发票金额 {owed}。',
   ],
+  noPrepayment: ['This is no finished prepayment.', '这不是一笔已完成的预付款。'],
+  clearanceAwaits: [
+    'Your clearance is noted. The prepayment stays until two people of the approval rule have cleared it.',
+    '已记录您的核销。复核规则中有两人核销之后，这笔预付款才会消失。',
+  ],
   restOfOpenInvoice: [
     'This invoice asks for the rest of receivable {other}, which is still open. Reject that one first.',
     '这张发票的金额正是第 {other} 号应收账款的余款，而后者尚未结束。请先拒绝它。',
