@@ -1,3 +1,4 @@
+import type { PaymentOptions } from '@bcos-ts/service/internal'
 import { UsageError, wholeNumber } from '@bcos-ts/shell/internal/client'
 import {
   withMemberContext,
@@ -40,6 +41,12 @@ interface PayFlags extends MemberFlags {
   readonly encoding?: string
   readonly yes?: boolean
 }
+
+/** The options of a single payment, of a transfer, and of the rows of a list. Append new ones: their order identifies a command. */
+const optionsOf = (flags: PayFlags): Required<PaymentOptions> => ({
+  keepsInvoiceOpen: flags.keepInvoiceOpen,
+  allowsOverpayment: flags.overpay,
+})
 
 type Flags<T> = MemberFlags & Partial<T>
 
@@ -166,7 +173,7 @@ export function addPay({ program, action, ...parts }: CommandContext): void {
             'pay',
             'name receiver, amount and asset, such as: pay bank-b 1250.50 cny',
           )
-        const payment = { ...flags, to, amount, asset }
+        const payment = { ...flags, to, amount, asset, options: optionsOf(flags) }
         const { toGroup } = flags
         if (toGroup !== undefined && flags.invoice !== undefined)
           throw new UsageError(
@@ -212,8 +219,8 @@ function payList(
     encoding: flags.encoding,
     skippedLines,
     decimalMark,
-    keepsInvoiceOpen: flags.keepInvoiceOpen,
     repeatsRows: flags.repeatRows,
+    ...optionsOf(flags),
   }
   return withMemberContext(parts, flags, (all, member) =>
     all.payList(member, { file, asset, batch, continued, isAgreed, ...reader }),

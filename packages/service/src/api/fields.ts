@@ -4,6 +4,7 @@
  */
 import { z } from 'zod'
 import { type ServiceErrorCode, serviceErrorGuide } from '../error-guide.ts'
+import { INVOICE_CHOICES, type Shape } from './payment-options.ts'
 import type * as Api from './types.ts'
 
 /**
@@ -50,7 +51,6 @@ export const assetId: z.ZodOptional<z.ZodString> = z
   .string()
   .describe('Means this asset to every member, for ever: the address of a token, or hidden:NAME.')
   .optional()
-type Shape<T> = { readonly [TName in keyof T]-?: z.ZodOptional<z.ZodType<T[TName]>> }
 
 export const CAUSE: Shape<Api.Cause> = {
   reason: z
@@ -128,7 +128,7 @@ export const InvoiceStop: z.ZodType<Api.InvoiceStop> = named(
       ])
       .describe('The guide "Pay" explains each reason.'),
     choice: z
-      .enum(['keepsInvoiceOpen', 'allowsOverpayment', 'paysInFull'])
+      .enum([...INVOICE_CHOICES, 'paysInFull'])
       .describe('The member of the request with which a caller can insist.')
       .optional(),
     invoiceNumber: z.string(),
@@ -164,12 +164,6 @@ export const BY_ACCOUNT: Readonly<Record<'account' | 'reference', z.ZodOptional<
   reference: text(
     'Such as the number of an order. Receiver and regulator read that of a payment, issue, repayment or redemption. Any other is your own note.',
   ).optional(),
-}
-export const INVOICE_CHOICES: Readonly<
-  Record<'keepsInvoiceOpen' | 'allowsOverpayment', z.ZodOptional<z.ZodBoolean>>
-> = {
-  keepsInvoiceOpen: flag('Pays although the payment resembles one for an invoice of this member.'),
-  allowsOverpayment: flag('Pays even if an invoice then gets more than its open amount.'),
 }
 export const GAPS: Shape<Pick<Api.Page<never>, 'gaps' | 'gapCauses'>> = {
   gaps: list(z.string())

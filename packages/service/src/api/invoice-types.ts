@@ -4,6 +4,9 @@
  */
 
 import type { Optional } from './optional.ts'
+import type { InvoiceChoices } from './payment-options.ts'
+
+export type { InvoiceChoices }
 
 /** The sums of the payments for an invoice, as its debtor knows them. */
 export interface InvoiceSums {
@@ -28,9 +31,7 @@ export type InvoiceStopReason =
   | 'repeated'
   | 'similar'
 
-/** The options with which a payment overrides a refusal because of an invoice. */
-export type InvoiceChoices = Optional<{ keepsInvoiceOpen: boolean; allowsOverpayment: boolean }>
-/** One of these options, or the one of a repayment, a confirmation or a sale. */
+/** The option with which a payment, a repayment, a confirmation or a sale overrides a refusal because of an invoice. */
 export type InvoiceChoice = keyof InvoiceChoices | 'paysInFull'
 
 /**

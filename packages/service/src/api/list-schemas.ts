@@ -1,7 +1,3 @@
-/**
- * The schemas of payment lists and their batches.
- * @module
- */
 import { z } from 'zod'
 import {
   CAUSE,
@@ -18,6 +14,11 @@ import {
   time,
 } from './fields.ts'
 import type * as Api from './list-types.ts'
+/**
+ * The schemas of payment lists and their batches.
+ * @module
+ */
+import { LIST_OPTIONS, ROW_OPTIONS } from './payment-options.ts'
 
 export const LIST_BYTES_MAX: number = 4 * 1024 * 1024
 const BATCH_NAME_MAX = 1000
@@ -38,7 +39,7 @@ export const LIST_PARAMETERS: Readonly<Record<keyof Api.ListRequest, z.ZodType>>
     'The encoding of a text file without a byte-order mark, such as gbk. By default utf-8.',
   ).optional(),
   decimalMark: z.enum(['.', ',']).describe('For amounts such as 1,234.').optional(),
-  keepsInvoiceOpen: flag('Pays rows although they resemble payments for invoices of this member.'),
+  ...LIST_OPTIONS,
 }
 
 const count = (description: string): z.ZodNumber => z.int32().describe(description)
@@ -66,7 +67,7 @@ export const ListRow: z.ZodType<Api.ListRow> = named(
     invoiceNumber: z.string().optional(),
     owner: z.string().describe('Who owned that invoice when the file was read.').optional(),
     isInstalment: flag('The row pays a part of that invoice.'),
-    keepsInvoiceOpen: flag('The row is paid although it resembles a payment for an invoice.'),
+    ...ROW_OPTIONS,
     status: z.object(STATUSES).keyof(),
     key: z.string().describe('The idempotency key of its operation.'),
     time: time.optional(),

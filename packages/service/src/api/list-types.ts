@@ -1,29 +1,32 @@
+import type { Explanation } from '../refusals/reasons.ts'
+import type { Cause, Optional, Problem } from './basic-types.ts'
+import type { InvoiceStop } from './invoice-types.ts'
 /**
  * The API's types for payment lists. A *list* is a CSV file or workbook of payments, together with its later versions.
  * A *batch* is a stored order to pay one version of that file.
  * @module
  */
-import type { Explanation } from '../refusals/reasons.ts'
-import type { Cause, Optional, Problem } from './basic-types.ts'
-import type { InvoiceStop } from './invoice-types.ts'
+import type { RowOptions } from './payment-options.ts'
 
 /**
  * The options for reading an uploaded file of payments, and for choosing the payment list that it belongs to. `name` is
  * the file's name.
  */
-export interface ListRequest extends Optional<{
-  account: string
-  asset: string
-  batch: string
-  continue: string
-  columns: string
-  skipLines: string
-  sheet: string
-  encoding: string
-  decimalMark: '.' | ','
-  keepsInvoiceOpen: boolean
-  repeatsRows: boolean
-}> {
+export interface ListRequest
+  extends
+    RowOptions,
+    Optional<{
+      account: string
+      asset: string
+      batch: string
+      continue: string
+      columns: string
+      skipLines: string
+      sheet: string
+      encoding: string
+      decimalMark: '.' | ','
+      repeatsRows: boolean
+    }> {
   readonly name: string
 }
 
@@ -41,23 +44,25 @@ export type RowStatus =
  * One row of a payment list. If `receivable` is set, the row repays the invoice with that receivable number to its
  * present owner.
  */
-export interface ListRow extends Optional<{
-  reference: string
-  serial: string
-  receivable: number
-  invoiceNumber: string
-  owner: string
-  /**
-   * Whether this row of the payment list is an instalment: it pays part of the invoice `invoiceNumber` to the invoice's
-   * `owner`.
-   */
-  isInstalment: boolean
-  keepsInvoiceOpen: boolean
-  time: string
-  transaction: string
-  isReferencePrivate: boolean
-  problem: Problem
-}> {
+export interface ListRow
+  extends
+    RowOptions,
+    Optional<{
+      reference: string
+      serial: string
+      receivable: number
+      invoiceNumber: string
+      owner: string
+      /**
+       * Whether this row of the payment list is an instalment: it pays part of the invoice `invoiceNumber` to the invoice's
+       * `owner`.
+       */
+      isInstalment: boolean
+      time: string
+      transaction: string
+      isReferencePrivate: boolean
+      problem: Problem
+    }> {
   readonly line: number
   readonly to: string
   readonly amount: string

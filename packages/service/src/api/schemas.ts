@@ -1,7 +1,3 @@
-/**
- * The schemas of the API's values. They validate requests, and become the schemas of the OpenAPI document.
- * @module
- */
 import { z } from 'zod'
 import {
   amount,
@@ -14,7 +10,6 @@ import {
   flag,
   Cause,
   GAPS,
-  INVOICE_CHOICES,
   invoiceNumber,
   list,
   named,
@@ -35,6 +30,11 @@ import {
 import { INVOICE_BODIES, Offer, PaidInvoice, Receivable } from './invoice-schemas.ts'
 import { BatchSummary, ListPlace } from './list-schemas.ts'
 import { Party } from './party-schema.ts'
+/**
+ * The schemas of the API's values. They validate requests, and become the schemas of the OpenAPI document.
+ * @module
+ */
+import { REQUEST_OPTIONS, TERMS_OPTIONS } from './payment-options.ts'
 import { Transfer, TRANSFER_BODIES, TransferPart, TransferTerms } from './transfer-schemas.ts'
 import type * as Api from './types.ts'
 
@@ -48,7 +48,7 @@ const PAYMENT = {
       'The invoice of the receiver that the payment is for. The whole amount of a confirmed one goes to its present owner, and ends it.',
     )
     .optional(),
-  ...INVOICE_CHOICES,
+  ...REQUEST_OPTIONS,
 }
 
 export const KEY_PATTERN: RegExp = /^[!-~]{1,255}$/
@@ -227,8 +227,7 @@ export const Terms: z.ZodType<Api.Terms> = named(
       owedAsset: z.string(),
       creditor: z.string().describe('The member whose invoice a payment names.'),
       endsInvoice: z.boolean().describe('The payment is the repayment of that invoice.'),
-      allowsOverpayment: z.boolean(),
-      keepsInvoiceOpen: z.boolean(),
+      ...TERMS_OPTIONS,
       keptInvoices: list(z.int32()).describe(
         'The receivables that a payment names, and does not end.',
       ),

@@ -1,7 +1,3 @@
-/**
- * The schemas of transfers between groups, of the links by which an issuer offers them, and of their requests.
- * @module
- */
 import { z } from 'zod'
 import {
   amount,
@@ -10,7 +6,6 @@ import {
   Cause,
   GAPS,
   hash,
-  INVOICE_CHOICES,
   list,
   named,
   party,
@@ -19,6 +14,11 @@ import {
   time,
 } from './fields.ts'
 import { Party } from './party-schema.ts'
+/**
+ * The schemas of transfers between groups, of the links by which an issuer offers them, and of their requests.
+ * @module
+ */
+import { REQUEST_OPTIONS } from './payment-options.ts'
 import type * as Api from './transfer-types.ts'
 
 const toGroup = text('The name or the number of the other group.')
@@ -129,7 +129,7 @@ export const TRANSFER_BODIES: {
       amount,
       asset,
       ...BY_ACCOUNT,
-      ...INVOICE_CHOICES,
+      ...REQUEST_OPTIONS,
     }),
   ),
   endTransfer: named(

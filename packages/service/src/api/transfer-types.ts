@@ -1,10 +1,10 @@
-import type { Cause, GapCauses, Optional, Party } from './basic-types.ts'
 /**
  * The API's types for transfers between groups, and for the links by which an asset's issuer offers to carry them.
  * `transfer-schemas.ts` describes and checks each value.
  * @module
  */
-import type { InvoiceChoices } from './invoice-types.ts'
+import type { Cause, GapCauses, Optional, Party } from './basic-types.ts'
+import type { PaymentOptions } from './payment-options.ts'
 
 /** Why an asset's issuer has refunded a transfer between groups instead of delivering it. */
 export type ReturnReason = 'closed' | 'limit' | 'receiver' | 'unreadable' | 'unpaid' | 'decided'
@@ -105,7 +105,7 @@ export interface TransferRequests {
     readonly toGroup: string
     readonly amount: string
     readonly asset: string
-  } & InvoiceChoices &
+  } & PaymentOptions &
     Optional<{ account: string; reference: string }>
   readonly endTransfer: { readonly transfer: string } & Optional<{
     deliveredBy: string

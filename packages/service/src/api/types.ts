@@ -1,16 +1,17 @@
+import type { Cause, GapCauses, Optional, Party, Problem } from './basic-types.ts'
+import type { InvoiceSums } from './invoice-types.ts'
+import type { ListBatch, ListCheck, ListRequest, ListRow } from './list-types.ts'
 /**
  * The types of the service's requests and answers. `schemas.ts` describes and validates each value.
  * @module
  */
-import type { Cause, GapCauses, Optional, Party, Problem } from './basic-types.ts'
-import type { InvoiceChoices, InvoiceSums } from './invoice-types.ts'
-import type { ListBatch, ListCheck, ListRequest, ListRow } from './list-types.ts'
+import type { PaymentOptions } from './payment-options.ts'
 import type { ApprovalRule, Terms } from './terms.ts'
 import type { AssetLink, Transfer, TransferPart, TransferRequests } from './transfer-types.ts'
 
 export type * from './invoice-types.ts'
 export type * from './transfer-types.ts'
-export type { ApprovalRule, Cause, Party, Problem, Terms }
+export type { ApprovalRule, Cause, Party, PaymentOptions, Problem, Terms }
 
 /** The permission that a route requires. The web console gives each role some of them. */
 export type Right = 'read' | 'pay' | 'contracts' | 'manage'
@@ -238,7 +239,7 @@ export interface Requests extends TransferRequests {
   readonly issue: ByAccount & Money & Optional<{ to: string }>
   readonly pay: ByAccount &
     Money &
-    InvoiceChoices & { readonly to: string } & Optional<{ invoiceNumber: string }>
+    PaymentOptions & { readonly to: string } & Optional<{ invoiceNumber: string }>
   readonly sendDocument: ByAccount & { readonly name: string; readonly to: string }
   readonly createReceivable: ByAccount &
     ShownTerms & { readonly document: string; readonly debtor: string }

@@ -3,7 +3,7 @@
  * @module
  */
 import { askYesNo, isTty } from '@bcos-ts/shell/internal/client'
-import type { Operation, Receivable } from '../api/types.ts'
+import type { Operation, PaymentOptions, Receivable, Requests } from '../api/types.ts'
 import { moneyText } from '../chain/amounts.ts'
 import { operationOf, problemOf } from '../errors.ts'
 import { partyName, safe } from '../text.ts'
@@ -12,22 +12,33 @@ import { type MemberContext, sayIssuers, signerOf } from './member-context.ts'
 import { moneyIn, moneyOf, type TypedMoney } from './money.ts'
 import { perform } from './perform.ts'
 
-interface TypedPayment extends TypedMoney {
+export interface TypedPayment extends TypedMoney {
   readonly to: string
   readonly reference?: string | undefined
-  readonly invoice?: string | undefined
-  readonly keepInvoiceOpen?: boolean | undefined
-  readonly overpay?: boolean | undefined
+  readonly options?: PaymentOptions
 }
 
-export async function pay(context: MemberContext, given: TypedPayment): Promise<number> {
+/**
+ * Returns the fields after the receiver that a payment and a transfer between groups have in common. Their order is part
+ * of the digest by which an interrupted command finds its idempotency key.
+ */
+export const paymentOf = async (
+  context: MemberContext,
+  given: TypedPayment,
+): Promise<Omit<Requests['pay'], 'to' | 'invoiceNumber'>> => ({
+  ...(await moneyOf(context, given)),
+  reference: given.reference?.trim() || undefined,
+  ...signerOf(context),
+  ...given.options,
+})
+
+export async function pay(
+  context: MemberContext,
+  given: TypedPayment & { readonly invoice?: string | undefined },
+): Promise<number> {
   const request = {
     to: partyName(given.to),
-    ...(await moneyOf(context, given)),
-    reference: given.reference?.trim() || undefined,
-    ...signerOf(context),
-    ...(given.keepInvoiceOpen === true && { keepsInvoiceOpen: true }),
-    ...(given.overpay === true && { allowsOverpayment: true }),
+    ...(await paymentOf(context, given)),
     ...(given.invoice !== undefined && {
       invoiceNumber: await typed('--invoice', 'invoiceNumber', given.invoice),
     }),

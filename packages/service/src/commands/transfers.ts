@@ -1,8 +1,3 @@
-/**
- * The commands that link an asset to another group, pay a receiver in that group, and show the state of such a
- * transfer.
- * @module
- */
 import { sleep } from '@bcos-ts/common/internal'
 import { EXIT_OK, UsageError } from '@bcos-ts/shell/internal/client'
 import type { Operation, Transfer } from '../api/types.ts'
@@ -19,10 +14,15 @@ import {
   sayIssuers,
   show,
   showList,
-  signerOf,
   timeText,
 } from './member-context.ts'
 import { moneyOf, type TypedMoney } from './money.ts'
+/**
+ * The commands that link an asset to another group, pay a receiver in that group, and show the state of such a
+ * transfer.
+ * @module
+ */
+import { paymentOf, type TypedPayment } from './pay.ts'
 import { type Conclusion, EXIT_UNFINISHED, perform } from './perform.ts'
 
 const EXIT_RETURNED = 1
@@ -34,14 +34,6 @@ interface TypedLink extends Omit<TypedMoney, 'amount'> {
   readonly limit: string
   readonly corrected?: boolean | undefined
   readonly issue?: string | undefined
-}
-
-interface TypedTransfer extends TypedMoney {
-  readonly to: string
-  readonly toGroup: string
-  readonly reference?: string | undefined
-  readonly keepInvoiceOpen?: boolean | undefined
-  readonly overpay?: boolean | undefined
 }
 
 /** Looks up the command's group, and the other group if this member is in it. */
@@ -169,16 +161,15 @@ function conclusionOf(transfer: Transfer): Conclusion {
   return { sentence, exitCode: EXIT_UNFINISHED, transfer }
 }
 
-export async function payAcross(context: MemberContext, given: TypedTransfer): Promise<number> {
+export async function payAcross(
+  context: MemberContext,
+  given: TypedPayment & { readonly toGroup: string },
+): Promise<number> {
   const { there } = await groupsOf(context, given.toGroup)
   const request = {
     to: partyName(given.to),
     toGroup: partyName(there?.name ?? given.toGroup),
-    ...(await moneyOf(context, given)),
-    reference: given.reference?.trim() || undefined,
-    ...signerOf(context),
-    ...(given.keepInvoiceOpen === true && { keepsInvoiceOpen: true }),
-    ...(given.overpay === true && { allowsOverpayment: true }),
+    ...(await paymentOf(context, given)),
   }
   return perform(context, ['transfer', request], async (step) => {
     const { transaction = '' }: Operation = await step('transfer', request)

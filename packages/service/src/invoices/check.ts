@@ -4,6 +4,7 @@
  * only stop the payment.
  * @module
  */
+import { optionsIn } from '../api/payment-options.ts'
 import type { InvoiceTie, Terms } from '../api/terms.ts'
 import type { ActionScope, InvoicePayment } from '../chain/action.ts'
 import { unitsOf } from '../chain/amounts.ts'
@@ -36,13 +37,12 @@ export type CheckedPayment = Terms & { readonly remarks?: string | undefined }
 type Tie = InvoiceTie & { readonly reference?: string; readonly to?: string }
 
 /**
- * Checks a payment against the invoices that this member owes. Resolves with the fields that tie the payment to its
- * invoice. Throws `SERVICE_REFUSED` if the payment could pay an
- * invoice twice, or pay the wrong member.
+ * Checks a payment against the invoices that this member owes. Resolves with its options, and the fields that tie it to
+ * its invoice. Throws `SERVICE_REFUSED` if the payment could pay an invoice twice, or pay the wrong member.
  */
 export async function checkPayment(scope: ActionScope, payment: CheckedPayment): Promise<Tie> {
-  const { to = '', creditor = to, keepsInvoiceOpen, allowsOverpayment } = payment
-  const choices = { keepsInvoiceOpen, allowsOverpayment }
+  const { to = '', creditor = to } = payment
+  const choices = optionsIn(payment)
   const number = namedNumberOf(payment) ?? ''
   if (foldedNumber(number) === '') return { ...choices, ...(await checkTexts(scope, payment)) }
   const record = await (payment.receivable === undefined

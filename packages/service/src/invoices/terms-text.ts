@@ -1,3 +1,4 @@
+import type { ListRow } from '../api/list-types.ts'
 import type { InvoiceTerms } from '../api/terms.ts'
 import type { Receivable, Terms } from '../api/types.ts'
 import { moneyText } from '../chain/amounts.ts'
@@ -30,6 +31,36 @@ export const owedTerms = (invoice: Receivable): InvoiceTerms => ({
 /** Formats the number, amount and due date of the invoice that {@link owedTerms} has stored in an operation. */
 export const owedText = (terms: Terms): string =>
   termsText({ ...terms, amount: terms.owedAmount, asset: terms.owedAsset })
+
+/** Says what a payment does to invoices, for the end of the sentence that describes it. */
+export function tieText(terms: Terms): string {
+  const { invoiceNumber, creditor, receivable, keepsInvoiceOpen, keptInvoices = [] } = terms
+  const named =
+    invoiceNumber === undefined
+      ? ''
+      : ` for invoice ${JSON.stringify(invoiceNumber)} of ${creditor}`
+  if (terms.allowsOverpayment === true) return `${named}, even if that overpays an invoice`
+  if (terms.endsInvoice === true) return `${named}, or to its next owner, and end it`
+  if (receivable !== undefined) return `${named}, which stays open`
+  if (keptInvoices.length > 0)
+    return `${named}, and keep receivable ${keptInvoices.join(' and ')} open`
+  return keepsInvoiceOpen === true
+    ? `${named}, and keep any invoice open that the reference names`
+    : named
+}
+
+export const concernsInvoice = (row: ListRow): boolean =>
+  Boolean(row.invoiceNumber ?? row.keepsInvoiceOpen)
+
+/** Says what a row of a payment list does to invoices, for a cell of a table. */
+export function rowTieText(row: ListRow): string {
+  const { receivable, invoiceNumber = '', owner, isInstalment, keepsInvoiceOpen } = row
+  const to = owner === undefined ? '' : `, to ${owner}`
+  if (receivable !== undefined) return `repays ${invoiceNumber}${to}`
+  if (isInstalment === true) return `part of ${invoiceNumber}`
+  const absent = invoiceNumber && `${invoiceNumber}, not on the chain`
+  return keepsInvoiceOpen === true ? `${invoiceNumber} (--keep-invoice-open)`.trim() : absent
+}
 
 /** Returns the end of an error message, which tells a debtor how to settle an invoice by paying only its remainder. */
 export const restAdvice = (receivable: number, isHidden: boolean, isConfirmed = false): string =>

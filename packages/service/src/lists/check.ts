@@ -1,8 +1,9 @@
+import type { ListCheck, ListRequest, ListTotal } from '../api/list-types.ts'
 /**
  * The dry run of a payment list: works out what paying an uploaded file would do, and changes nothing.
  * @module
  */
-import type { ListCheck, ListRequest, ListTotal } from '../api/list-types.ts'
+import { rowOptionsIn } from '../api/payment-options.ts'
 import type { ActionScope } from '../chain/action.ts'
 import { amountText, unitsOf } from '../chain/amounts.ts'
 import { MAIN } from '../host.ts'
@@ -76,13 +77,12 @@ export async function checkList(
   // versions of this file are about to be replaced by it.
   const foreign = parts.unfinished.filter((batch) => !isEarlier(batch))
   const waitingRows = (folded: string) => foreign.flatMap((batch) => batch.waitingRows(folded))
-  const insists = request.keepsInvoiceOpen === true
   const plan = await planOf({
     ...parts,
     file,
     decision,
     history,
-    meanings: await meaningsOf({ ...parts, waitingRows }, list.open, insists),
+    meanings: await meaningsOf({ ...parts, waitingRows }, list.open, rowOptionsIn(request)),
     auditors: new Map(assets.map(({ id, auditor }) => [id, auditor])),
   })
   const replaced = resumed === undefined && stop === undefined ? unfinished.filter(isEarlier) : []

@@ -1,10 +1,4 @@
-/**
- * The operation `pay`. If it names an invoice in `invoiceNumber` and pays its whole amount, it is the repayment that ends this
- * invoice.
- * @module
- */
 import { bytesToBigInt } from '@bcos-ts/common'
-import type { Terms } from '../api/types.ts'
 import type { Actions, Plan, Step } from '../chain/action.ts'
 import { moneyText } from '../chain/amounts.ts'
 import { hasLostDigits } from '../chain/invoice-numbers.ts'
@@ -14,6 +8,12 @@ import { payoutText, REASONS } from '../chain/transfer-texts.ts'
 import { refuse } from '../errors.ts'
 import { assertStillPayable, checkPayment } from '../invoices/check.ts'
 import { planRepayment } from '../invoices/endings.ts'
+/**
+ * The operation `pay`. If it names an invoice in `invoiceNumber` and pays its whole amount, it is the repayment that ends this
+ * invoice.
+ * @module
+ */
+import { tieText } from '../invoices/terms-text.ts'
 
 /**
  * Checks a payment again just before it is signed, because an invoice that it concerns can have arrived while it was
@@ -52,22 +52,6 @@ export async function planPayment(
   return withReference(step, group.unsigned(asset.id, call), reference)
 }
 
-function invoiceText(terms: Terms): string {
-  const { invoiceNumber, creditor, receivable, keepsInvoiceOpen, keptInvoices = [] } = terms
-  const named =
-    invoiceNumber === undefined
-      ? ''
-      : ` for invoice ${JSON.stringify(invoiceNumber)} of ${creditor}`
-  if (terms.allowsOverpayment === true) return `${named}, even if that overpays an invoice`
-  if (terms.endsInvoice === true) return `${named}, or to its next owner, and end it`
-  if (receivable !== undefined) return `${named}, which stays open`
-  if (keptInvoices.length > 0)
-    return `${named}, and keep receivable ${keptInvoices.join(' and ')} open`
-  return keepsInvoiceOpen === true
-    ? `${named}, and keep any invoice open that the reference names`
-    : named
-}
-
 export const PAY: Actions<'pay'> = {
   pay: {
     approval: 'byAmount',
@@ -98,6 +82,6 @@ export const PAY: Actions<'pay'> = {
     },
     text: (terms) =>
       payoutText(terms) ??
-      `Pay ${moneyText(terms.amount, terms.asset)} to ${terms.to}${invoiceText(terms)}`,
+      `Pay ${moneyText(terms.amount, terms.asset)} to ${terms.to}${tieText(terms)}`,
   },
 }

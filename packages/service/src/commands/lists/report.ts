@@ -1,11 +1,12 @@
-/**
- * Prints the rows of a payment list for the user, before and after they are paid.
- * @module
- */
 import { groupBy } from '@bcos-ts/common/internal'
 import { EXIT_FAILURE, EXIT_OK, tableOf } from '@bcos-ts/shell/internal/client'
 import type { ListBatch, ListCheck, ListRow, ListTotal, RowStatus } from '../../api/list-types.ts'
 import { moneyText } from '../../chain/amounts.ts'
+/**
+ * Prints the rows of a payment list for the user, before and after they are paid.
+ * @module
+ */
+import { concernsInvoice, rowTieText } from '../../invoices/terms-text.ts'
 import { SHOWN_MAX } from '../../lists/refusal.ts'
 import { counted, safe } from '../../text.ts'
 import { type MemberContext, show, signerOf, timeText } from '../member-context.ts'
@@ -73,8 +74,7 @@ export function showRows(
   ]
   if (rows.some(({ serial }) => serial !== undefined))
     columns.push(['serial number', ({ serial = '' }) => serial.toUpperCase()])
-  if (rows.some(({ invoiceNumber, keepsInvoiceOpen }) => invoiceNumber ?? keepsInvoiceOpen))
-    columns.push(['invoice', invoiceCell])
+  if (rows.some(concernsInvoice)) columns.push(['invoice', rowTieText])
   if (isWithResults) columns.push(['result', resultText])
   const head = columns.map(([name]) => name)
   const cells = rows.map((row) => columns.map(([, cellOf]) => safe(cellOf(row))))
@@ -176,13 +176,4 @@ export function report(
   })
   if (left.length === 0) return EXIT_OK
   return hasEnded ? EXIT_FAILURE : EXIT_UNFINISHED
-}
-
-function invoiceCell(row: ListRow): string {
-  const { receivable, invoiceNumber = '', owner, isInstalment, keepsInvoiceOpen } = row
-  const to = owner === undefined ? '' : `, to ${owner}`
-  if (receivable !== undefined) return `repays ${invoiceNumber}${to}`
-  if (isInstalment === true) return `part of ${invoiceNumber}`
-  const absent = invoiceNumber && `${invoiceNumber}, not on the chain`
-  return keepsInvoiceOpen === true ? `${invoiceNumber} (--keep-invoice-open)`.trim() : absent
 }

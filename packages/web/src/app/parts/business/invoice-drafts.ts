@@ -26,12 +26,11 @@ export interface Way {
   readonly isMain: boolean
 }
 
-const CHOICES: Partial<Record<Draft['kind'], readonly InvoiceChoice[]>> = {
-  pay: ['keepsInvoiceOpen', 'allowsOverpayment'],
-  transfer: ['keepsInvoiceOpen', 'allowsOverpayment'],
-  makeOffer: ['allowsOverpayment'],
-  repayReceivable: ['paysInFull'],
-  confirmReceivable: ['paysInFull'],
+/** Whether the request of an order has this choice. A payment and a transfer have all but that of a whole debt. */
+function hasChoice(kind: Draft['kind'], choice: InvoiceChoice): boolean {
+  if (choice === 'paysInFull') return kind === 'repayReceivable' || kind === 'confirmReceivable'
+  if (kind === 'makeOffer') return choice === 'allowsOverpayment'
+  return kind === 'pay' || kind === 'transfer'
 }
 
 /** The refusals that have no facts of an invoice, with the button and the choice that overrule each. */
@@ -105,7 +104,7 @@ export function waysOn(order: Draft, { reason, values, invoice: stop }: Refusal)
   if (overrule !== undefined) return [insisting(...overrule(values))]
   if (stop === undefined) return []
   const main = mainWayOf(order, stop)
-  const choice = CHOICES[kind]?.find((one) => one === stop.choice)
+  const choice = stop.choice && hasChoice(kind, stop.choice) ? stop.choice : undefined
   return [
     ...(main === undefined ? [] : [{ ...main, isMain: true }]),
     ...(choice === undefined ? [] : [insisting(`insist_${choice}`, { [choice]: true })]),

@@ -3,6 +3,7 @@ import type { Asset, Receivable, Terms } from '@bcos-ts/service/internal'
 import type { ComponentChild } from 'preact'
 import type { Draft } from '../../net/orders.ts'
 import { useService } from '../../state/service.ts'
+import { en as invoiceTexts } from '../../texts/invoices.ts'
 import { cut } from '../chain-lists.tsx'
 import { Facts } from '../layout.tsx'
 import { AuditorNotice } from './cause.tsx'
@@ -17,8 +18,8 @@ import {
 } from './words.ts'
 
 const ASSETS_MS = 30_000
-const CHOICES = ['keepsInvoiceOpen', 'allowsOverpayment', 'paysInFull', 'isCorrected'] as const
 
+type Warning = Extract<BusinessText, `warn_${string}`>
 type Fact = readonly [name: BusinessText, value: ComponentChild]
 
 /** An invoice in a draft that does not pay its amount. */
@@ -154,6 +155,14 @@ function noteOf({ kind, terms }: Draft): BusinessText | undefined {
 const noticesOf = (terms: Terms, asset: Asset | undefined) =>
   terms.batch?.totals ?? [terms.notice === undefined && asset ? asset : terms]
 
+const isWarning = (name: string): name is Warning => Object.hasOwn(invoiceTexts, name)
+
+/** A choice in the terms is shown as a warning if it has a text `warn_CHOICE`. */
+const warningsOf = (terms: Terms): readonly Warning[] =>
+  Object.entries(terms)
+    .flatMap(([name, value]) => (value === true ? `warn_${name}` : []))
+    .filter(isWarning)
+
 /** All that a person must know to confirm or approve an operation. */
 export function TermsList(draft: Draft) {
   const words = useWords()
@@ -187,9 +196,9 @@ export function TermsList(draft: Draft) {
         ])}
       />
       {batch?.id && <BatchReceivers id={batch.id} />}
-      {CHOICES.filter((one) => draft.terms[one]).map((one) => (
+      {warningsOf(draft.terms).map((one) => (
         <p key={one} class="notice warning">
-          {b(`warn_${one}`)}
+          {b(one)}
         </p>
       ))}
       {notices.map(({ notice, noticeCause }) => (

@@ -1,7 +1,3 @@
-/**
- * The fields that say how a file is read.
- * @module
- */
 import { withoutBidi } from '@bcos-ts/common/internal'
 import type { ListRequest } from '@bcos-ts/service/internal'
 import { useLayoutEffect, useRef } from 'preact/hooks'
@@ -14,6 +10,11 @@ import { cut } from '../chain-lists.tsx'
 import { EncodingMenu } from '../encoding-menu.tsx'
 import { Field } from '../layout.tsx'
 import { ROLES } from './causes.ts'
+/**
+ * The fields that say how a file is read.
+ * @module
+ */
+import { ChoiceField, LIST_CHOICE } from './invoices.tsx'
 import { useListText } from './words.tsx'
 
 /** What the checks of a file have told about it. */
@@ -38,7 +39,7 @@ export function requestIn(form: HTMLFormElement | null, name: string): ListReque
     columns: texts('columns').join(',') || undefined,
     skipLines: text('skipLines')?.replaceAll(/[，、]/g, ','),
     decimalMark: (['.', ','] as const).find((mark) => mark === text('decimalMark')),
-    keepsInvoiceOpen: data.has('keepsInvoiceOpen') || undefined,
+    [LIST_CHOICE]: data.has(LIST_CHOICE) || undefined,
   }
 }
 
@@ -107,7 +108,7 @@ export function ListFields({
   )
   const rare = useRef<HTMLDetailsElement>(null)
   const isNeeded = causes.some(
-    ({ reason, invoice }) => needsRareField(reason) || invoice?.choice === 'keepsInvoiceOpen',
+    ({ reason, invoice }) => needsRareField(reason) || invoice?.choice === LIST_CHOICE,
   )
   useLayoutEffect(() => {
     if (isNeeded) rare.current?.setAttribute('open', '')
@@ -154,10 +155,7 @@ export function ListFields({
               <option value=",">{l('markComma')}</option>
             </select>
           </Field>
-          <label class="tick">
-            <input type="checkbox" name="keepsInvoiceOpen" />
-            {l('field_resembling')}
-          </label>
+          <ChoiceField />
         </div>
       </details>
     </>

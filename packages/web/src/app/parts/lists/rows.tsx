@@ -1,7 +1,3 @@
-/**
- * The rows and the totals of a list.
- * @module
- */
 import type { ListRow, ListTotal, RowStatus } from '@bcos-ts/service/internal'
 import type { ComponentChildren } from 'preact'
 import { useState } from 'preact/hooks'
@@ -13,6 +9,11 @@ import { useWords } from '../business/words.ts'
 import { Badge } from '../layout.tsx'
 import { TransactionLink } from '../references.tsx'
 import { Pager, Table } from '../table.tsx'
+/**
+ * The rows and the totals of a list.
+ * @module
+ */
+import { hasInvoiceNote, InvoiceNote } from './invoices.tsx'
 import { RowCause, useListText } from './words.tsx'
 
 export const PAGE_ROWS = 100
@@ -75,19 +76,6 @@ function Result({ row }: { readonly row: ListRow }) {
   )
 }
 
-function InvoiceNote({ row }: { readonly row: ListRow }) {
-  const l = useListText()
-  const { b, exactParty } = useWords()
-  const { to, owner = to, receivable, invoiceNumber: number, isInstalment, keepsInvoiceOpen } = row
-  const open = isInstalment === true ? 'instalment' : 'forInvoice'
-  const notes = [
-    number !== undefined && l(receivable === undefined ? open : 'repays', { number }),
-    owner !== to && b('invoicedBy', { from: exactParty(to) }),
-    keepsInvoiceOpen === true && l('resembles'),
-  ]
-  return <>{notes.filter(Boolean).join(' · ') || undefined}</>
-}
-
 /** A line of a file: a payment, a refused payment, or a refused line that could not be read. */
 export type ShownRow = (ListRow | Pick<ListRow, 'line'>) & {
   readonly refusal?: Refusal | undefined
@@ -107,7 +95,7 @@ export function RowsTable(props: {
     <UserText key="to" text={exactParty(row.owner ?? row.to)} />,
     money(row),
     <UserText key="reference" text={row.reference} />,
-    (row.invoiceNumber !== undefined || row.keepsInvoiceOpen === true) && <InvoiceNote row={row} />,
+    hasInvoiceNote(row) && <InvoiceNote row={row} />,
   ]
   const cellsOf = (row: ShownRow) => [
     row.line,
