@@ -1,27 +1,36 @@
 /**
- * Every refusal has a reason, by which programs and pages recognise it. A reason has a code and an English message, whose
- * `{names}` are its values. The pages have a text for each reason in `web/src/app/texts/*-causes.ts`.
+ * Every refusal has a reason, by which programs and pages recognise it. The tables beside this file list the reasons of
+ * each error code. A reason has an English message, whose `{names}` are its values. The pages have a text for each reason in
+ * `web/src/app/texts/*-causes.ts`.
  * @module
  */
-import type { ServiceErrorCode } from '../error-guide.ts'
 import { INVOICE_REFUSALS } from './invoices.ts'
 import { LIST_REFUSALS } from './lists.ts'
 import { PAYMENT_REFUSALS } from './payments.ts'
 
+type Tables = typeof INVOICE_REFUSALS & typeof LIST_REFUSALS & typeof PAYMENT_REFUSALS
+
+/** The message of each reason of a table, whatever its code. */
+type MessagesOf<TTable> = {
+  [TCode in keyof TTable]: (messages: TTable[TCode]) => void
+}[keyof TTable] extends (all: infer TAll) => void
+  ? TAll
+  : never
+
 /** The reasons about invoices and offers. */
-export type InvoiceReason = keyof typeof INVOICE_REFUSALS
+export type InvoiceReason = keyof MessagesOf<typeof INVOICE_REFUSALS>
 /** The reasons about payment lists. */
-export type ListReason = keyof typeof LIST_REFUSALS
+export type ListReason = keyof MessagesOf<typeof LIST_REFUSALS>
 /** The reasons about payments, approvals, transfers and statements. */
-export type PaymentReason = keyof typeof PAYMENT_REFUSALS
-type Refusals = typeof INVOICE_REFUSALS & typeof LIST_REFUSALS & typeof PAYMENT_REFUSALS
+export type PaymentReason = keyof MessagesOf<typeof PAYMENT_REFUSALS>
+type Messages = MessagesOf<Tables>
 /** Every reason of a refusal. */
-export type Reason = keyof Refusals
+export type Reason = keyof Messages
 
 type NamesIn<TText> = TText extends `${string}{${infer TName}}${infer TRest}`
   ? TName | NamesIn<TRest>
   : never
-type ValueName<TReason extends Reason> = NamesIn<Refusals[TReason][1]>
+type ValueName<TReason extends Reason> = NamesIn<Messages[TReason]>
 /** The arguments after a reason: its values, if its message has any. */
 export type ValuesOf<TReason extends Reason> = [ValueName<TReason>] extends [never]
   ? []
@@ -33,11 +42,20 @@ export type ReasonWith<TName> = {
     : never
 }[Reason]
 
-export const REFUSALS: Readonly<Record<Reason, readonly [ServiceErrorCode, string]>> = {
-  ...INVOICE_REFUSALS,
-  ...LIST_REFUSALS,
-  ...PAYMENT_REFUSALS,
-}
+const TABLES: readonly Readonly<Record<string, object>>[] = [
+  INVOICE_REFUSALS,
+  LIST_REFUSALS,
+  PAYMENT_REFUSALS,
+]
+
+/** The code and the message of each reason. */
+export const REFUSALS: Readonly<Record<Reason, readonly [keyof Tables, string]>> = Object(
+  Object.fromEntries(
+    TABLES.flatMap((table) => Object.entries(table)).flatMap(([code, messages]) =>
+      Object.entries(messages).map(([reason, message]) => [reason, [code, message]]),
+    ),
+  ),
+)
 
 /** An English message, with the reason and the values from which a page words it in its own language. */
 export interface Explanation {
