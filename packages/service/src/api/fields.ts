@@ -4,6 +4,7 @@
  */
 import { z } from 'zod'
 import { type ServiceErrorCode, serviceErrorGuide } from '../error-guide.ts'
+import { INVOICE_STOP_REASONS } from './invoice-types.ts'
 import { INVOICE_CHOICES, type Shape } from './payment-options.ts'
 import type * as Api from './types.ts'
 
@@ -111,22 +112,7 @@ export const InvoiceStop: z.ZodType<Api.InvoiceStop> = named(
   'InvoiceStop',
   'Why an invoice has stopped an operation. One that has not arrived has only its number and creditor.',
   z.object({
-    reason: z
-      .enum([
-        'reference',
-        'ended',
-        'overpaid',
-        'paidBefore',
-        'unconfirmed',
-        'confirmed',
-        'arrived',
-        'asset',
-        'ambiguous',
-        'own',
-        'repeated',
-        'similar',
-      ])
-      .describe('The guide "Pay" explains each reason.'),
+    reason: z.enum(INVOICE_STOP_REASONS).describe('The guide "Pay" explains each reason.'),
     choice: z
       .enum([...INVOICE_CHOICES, 'paysInFull'])
       .describe('The member of the request with which a caller can insist.')

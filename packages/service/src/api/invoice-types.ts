@@ -16,20 +16,24 @@ export interface InvoiceSums {
   readonly openAmount: string
 }
 
+/** The values of {@link InvoiceStopReason}. */
+export const INVOICE_STOP_REASONS = [
+  'reference',
+  'ended',
+  'overpaid',
+  'paidBefore',
+  'unconfirmed',
+  'confirmed',
+  'arrived',
+  'asset',
+  'ambiguous',
+  'own',
+  'repeated',
+  'similar',
+] as const
+
 /** Why an operation was refused because of an invoice. */
-export type InvoiceStopReason =
-  | 'reference'
-  | 'ended'
-  | 'overpaid'
-  | 'paidBefore'
-  | 'unconfirmed'
-  | 'confirmed'
-  | 'arrived'
-  | 'asset'
-  | 'ambiguous'
-  | 'own'
-  | 'repeated'
-  | 'similar'
+export type InvoiceStopReason = (typeof INVOICE_STOP_REASONS)[number]
 
 /** The option with which a payment, a repayment, a confirmation or a sale overrides a refusal because of an invoice. */
 export type InvoiceChoice = keyof InvoiceChoices | 'paysInFull'

@@ -1,3 +1,7 @@
+/**
+ * The schemas of payment lists and their batches.
+ * @module
+ */
 import { z } from 'zod'
 import {
   CAUSE,
@@ -13,11 +17,8 @@ import {
   text,
   time,
 } from './fields.ts'
+import { BATCH_STATES } from './list-types.ts'
 import type * as Api from './list-types.ts'
-/**
- * The schemas of payment lists and their batches.
- * @module
- */
 import { LIST_OPTIONS, ROW_OPTIONS } from './payment-options.ts'
 
 export const LIST_BYTES_MAX: number = 4 * 1024 * 1024
@@ -221,15 +222,7 @@ export const ListBatch: z.ZodType<Api.ListBatch> = named(
     file: z.string(),
     account: z.string(),
     state: z
-      .enum([
-        'awaitingApproval',
-        'running',
-        'finished',
-        'declined',
-        'cancelled',
-        'replaced',
-        'stopped',
-      ])
+      .enum(BATCH_STATES)
       .describe('replaced: by a later version of the file. stopped: problem has the cause.'),
     outcome: z
       .enum(['paid', 'incomplete', 'unknown'])

@@ -1,11 +1,11 @@
-import type { Explanation } from '../refusals/reasons.ts'
-import type { Cause, Optional, Problem } from './basic-types.ts'
-import type { InvoiceStop } from './invoice-types.ts'
 /**
  * The API's types for payment lists. A *list* is a CSV file or workbook of payments, together with its later versions.
  * A *batch* is a stored order to pay one version of that file.
  * @module
  */
+import type { Explanation } from '../refusals/reasons.ts'
+import type { Cause, Optional, Problem } from './basic-types.ts'
+import type { InvoiceStop } from './invoice-types.ts'
 import type { RowOptions } from './payment-options.ts'
 
 /**
@@ -173,18 +173,22 @@ export interface ListLayout {
   readonly hasDates: boolean
 }
 
+/** The values of {@link BatchState}. */
+export const BATCH_STATES = [
+  'awaitingApproval',
+  'running',
+  'finished',
+  'declined',
+  'cancelled',
+  'replaced',
+  'stopped',
+] as const
+
 /**
  * The state of a batch, which is a stored order to pay a payment list. Even after the batch was declined, cancelled,
  * replaced or stopped, payments that have begun can still finish.
  */
-export type BatchState =
-  | 'awaitingApproval'
-  | 'running'
-  | 'finished'
-  | 'declined'
-  | 'cancelled'
-  | 'replaced'
-  | 'stopped'
+export type BatchState = (typeof BATCH_STATES)[number]
 
 /** What the second person sees of a payment list when asked to approve its payment. */
 export interface BatchSummary {

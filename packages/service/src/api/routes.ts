@@ -84,7 +84,7 @@ function write(
   return { ...route, method: 'POST', right, body, isWrite: true, reportsOutcome: true }
 }
 
-const PAYMENTS = pageOf('Payment', Schema.Payment)
+const PAYMENTS = pageOf(Schema.Payment)
 const upload = write('/documents', 'Send a document to some members', 'content')
 const WRITES: Readonly<Record<Kind, Route>> = {
   openAccount: write(
@@ -206,7 +206,7 @@ const LISTS = {
   listBatches: read(
     '/list-batches',
     'List the batches of lists, the newest first',
-    pageOf('ListBatch', ListBatch),
+    pageOf(ListBatch),
     {
       ...paged,
       unfinished: flag('Only those whose outcome is unknown.'),
@@ -216,7 +216,7 @@ const LISTS = {
   listBatchRows: read(
     '/list-batches/{id}/rows',
     'List the rows of a batch with their results',
-    pageOf('ListRow', ListRow),
+    pageOf(ListRow),
     {
       id: batchId,
       cursor: paged.cursor,
@@ -248,12 +248,8 @@ export const ROUTES: Readonly<Record<RouteName, Route>> = {
     isWrite: undefined,
   },
   ...LISTS,
-  listParties: read(
-    '/parties',
-    'List the members and their named accounts',
-    pageOf('Party', Party),
-  ),
-  listAssets: read('/assets', 'List the assets', pageOf('Asset', Schema.Asset)),
+  listParties: read('/parties', 'List the members and their named accounts', pageOf(Party)),
+  listAssets: read('/assets', 'List the assets', pageOf(Schema.Asset)),
   listRedemptions: read(
     '/redemptions',
     'List the redemptions of the assets of this member, the newest first',
@@ -266,7 +262,7 @@ export const ROUTES: Readonly<Record<RouteName, Route>> = {
   listBalances: read(
     '/balances',
     'List the balances of the accounts of the service',
-    pageOf('Balance', Schema.Balance),
+    pageOf(Schema.Balance),
     {
       asset: text('Only this asset.').optional(),
     },
@@ -281,15 +277,11 @@ export const ROUTES: Readonly<Record<RouteName, Route>> = {
       transaction: hash('Only those of this transaction, between any members.').optional(),
     },
   ),
-  listLinks: read(
-    '/links',
-    'List the assets that can be paid to other groups',
-    pageOf('AssetLink', AssetLink),
-  ),
+  listLinks: read('/links', 'List the assets that can be paid to other groups', pageOf(AssetLink)),
   listTransfers: read(
     '/transfers',
     'List the transfers between groups from and to this member, the newest first',
-    pageOf('Transfer', Transfer),
+    pageOf(Transfer),
     { ...paged, all: flag('Also those of other members. An auditor reads them.') },
   ),
   getTransfer: read(
@@ -314,7 +306,7 @@ export const ROUTES: Readonly<Record<RouteName, Route>> = {
   listDocuments: read(
     '/documents',
     'List the documents of this member, the newest first',
-    pageOf('Document', Schema.Document),
+    pageOf(Schema.Document),
     paged,
   ),
   getDocument: read('/documents/{document}', 'Show a document', Schema.Document, { document }),
@@ -327,7 +319,7 @@ export const ROUTES: Readonly<Record<RouteName, Route>> = {
   listReceivables: read(
     '/receivables',
     'List the receivables of the group, the newest first',
-    pageOf('Receivable', Receivable),
+    pageOf(Receivable),
     {
       ...paged,
       open: flag('Only those that this member owes or owns, and that have not ended.'),
@@ -344,7 +336,7 @@ export const ROUTES: Readonly<Record<RouteName, Route>> = {
   listPrepayments: read(
     '/prepayments',
     'List the payments with an invoice number that no invoice has claimed',
-    pageOf('Operation', Schema.Operation),
+    pageOf(Schema.Operation),
     paged,
   ),
   clearPrepayment: {
@@ -359,7 +351,7 @@ export const ROUTES: Readonly<Record<RouteName, Route>> = {
   listOffers: read(
     '/offers',
     'List the offers from and to the service that still keep money',
-    pageOf('Offer', Offer),
+    pageOf(Offer),
   ),
   query: {
     ...read('/queries', 'Call a published contract without a transaction', Schema.Result),
@@ -381,7 +373,7 @@ export const ROUTES: Readonly<Record<RouteName, Route>> = {
   listOperations: read(
     '/operations',
     'List the operations, the newest first',
-    pageOf('Operation', Schema.Operation),
+    pageOf(Schema.Operation),
     {
       ...paged,
       key: text('Only the one with this idempotency key.', 255).optional(),
@@ -425,7 +417,7 @@ export const ROUTES: Readonly<Record<RouteName, Route>> = {
   listMessages: read(
     '/messages',
     'List receipts, received payments, offers, documents, sold or ended receivables, and ended transfers, the oldest first',
-    pageOf('Message', Schema.Message),
+    pageOf(Schema.Message),
     {
       cursor: text(
         'next of the previous page, which this list always has; or "now". By default: the first block.',

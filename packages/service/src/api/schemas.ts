@@ -1,3 +1,7 @@
+/**
+ * The schemas of the API's values. They validate requests, and become the schemas of the OpenAPI document.
+ * @module
+ */
 import { z } from 'zod'
 import {
   amount,
@@ -13,6 +17,7 @@ import {
   invoiceNumber,
   list,
   named,
+  NAMED,
   NEW_NAME,
   NEW_NAME_RULE,
   newName,
@@ -30,12 +35,9 @@ import {
 import { INVOICE_BODIES, Offer, PaidInvoice, Receivable } from './invoice-schemas.ts'
 import { BatchSummary, ListPlace } from './list-schemas.ts'
 import { Party } from './party-schema.ts'
-/**
- * The schemas of the API's values. They validate requests, and become the schemas of the OpenAPI document.
- * @module
- */
 import { REQUEST_OPTIONS, TERMS_OPTIONS } from './payment-options.ts'
 import { Transfer, TRANSFER_BODIES, TransferPart, TransferTerms } from './transfer-schemas.ts'
+import { MESSAGE_KINDS, STATES } from './types.ts'
 import type * as Api from './types.ts'
 
 const PAYMENT = {
@@ -366,15 +368,7 @@ export const Operation: z.ZodType<Api.Operation> = named(
       .describe(
         'committed: its transaction is in a block, and state says whether it has succeeded. never: no block will have it. unknown: it may still take effect.',
       ),
-    state: z.enum([
-      'awaitingApproval',
-      'preparing',
-      'sent',
-      'succeeded',
-      'failed',
-      'refused',
-      'declined',
-    ]),
+    state: z.enum(STATES),
     text: z.string().describe('What it does, in one sentence.'),
     terms: Terms,
     requestedBy: z.string(),
@@ -410,15 +404,7 @@ export const Message: z.ZodType<Api.Message> = named(
   'News for the member. It has the one member that belongs to its kind.',
   z.object({
     id: z.string().describe('The same in each delivery.'),
-    kind: z.enum([
-      'receipt',
-      'payment',
-      'redemption',
-      'offer',
-      'document',
-      'receivable',
-      'transfer',
-    ]),
+    kind: z.enum(MESSAGE_KINDS),
     text: z.string(),
     operation: Operation.optional(),
     payment: Payment.optional(),
@@ -439,9 +425,9 @@ export const EvidenceFile: z.ZodType<Api.EvidenceFile> = named(
   }),
 )
 
-export function pageOf<T>(name: string, item: z.ZodType<T>): z.ZodType<Api.Page<T>> {
+export function pageOf<T>(item: z.ZodType<T>): z.ZodType<Api.Page<T>> {
   return named(
-    `${name}Page`,
+    `${NAMED.get(item)?.id}Page`,
     'Part of a list.',
     z.object({
       items: list(item),

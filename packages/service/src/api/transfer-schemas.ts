@@ -1,3 +1,7 @@
+/**
+ * The schemas of transfers between groups, of the links by which an issuer offers them, and of their requests.
+ * @module
+ */
 import { z } from 'zod'
 import {
   amount,
@@ -14,10 +18,6 @@ import {
   time,
 } from './fields.ts'
 import { Party } from './party-schema.ts'
-/**
- * The schemas of transfers between groups, of the links by which an issuer offers them, and of their requests.
- * @module
- */
 import { REQUEST_OPTIONS } from './payment-options.ts'
 import type * as Api from './transfer-types.ts'
 

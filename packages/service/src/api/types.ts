@@ -1,10 +1,10 @@
-import type { Cause, GapCauses, Optional, Party, Problem } from './basic-types.ts'
-import type { InvoiceSums } from './invoice-types.ts'
-import type { ListBatch, ListCheck, ListRequest, ListRow } from './list-types.ts'
 /**
  * The types of the service's requests and answers. `schemas.ts` describes and validates each value.
  * @module
  */
+import type { Cause, GapCauses, Optional, Party, Problem } from './basic-types.ts'
+import type { InvoiceSums } from './invoice-types.ts'
+import type { ListBatch, ListCheck, ListRequest, ListRow } from './list-types.ts'
 import type { PaymentOptions } from './payment-options.ts'
 import type { ApprovalRule, Terms } from './terms.ts'
 import type { AssetLink, Transfer, TransferPart, TransferRequests } from './transfer-types.ts'
@@ -288,15 +288,19 @@ export type Result = Optional<{
   transfer: string
 }>
 
+/** The values of {@link State}. */
+export const STATES = [
+  'awaitingApproval',
+  'preparing',
+  'sent',
+  'succeeded',
+  'failed',
+  'refused',
+  'declined',
+] as const
+
 /** The state of an operation. */
-export type State =
-  | 'awaitingApproval'
-  | 'preparing'
-  | 'sent'
-  | 'succeeded'
-  | 'failed'
-  | 'refused'
-  | 'declined'
+export type State = (typeof STATES)[number]
 
 /** An operation: one write request to the member's service, such as a payment. It takes effect at most once. */
 export interface Operation extends Optional<{
@@ -318,6 +322,17 @@ export interface Operation extends Optional<{
   readonly time: string
 }
 
+/** The kinds of a {@link Message}. */
+export const MESSAGE_KINDS = [
+  'receipt',
+  'payment',
+  'redemption',
+  'offer',
+  'document',
+  'receivable',
+  'transfer',
+] as const
+
 /** One entry of the member's message feed, which is in the order of the chain. */
 export interface Message extends Optional<{
   operation: Operation
@@ -329,14 +344,7 @@ export interface Message extends Optional<{
   transfer: Transfer
 }> {
   readonly id: string
-  readonly kind:
-    | 'receipt'
-    | 'payment'
-    | 'redemption'
-    | 'offer'
-    | 'document'
-    | 'receivable'
-    | 'transfer'
+  readonly kind: (typeof MESSAGE_KINDS)[number]
   readonly text: string
 }
 
@@ -359,6 +367,8 @@ export interface EvidenceFile extends Optional<{ disclosure: Readonly<Record<str
 
 type InGroup<T = unknown> = { readonly group: string } & T
 type Paged<T = unknown> = InGroup<Optional<{ cursor: string; limit: number }> & T>
+type ById = InGroup<{ readonly id: string }>
+type Followed = ById & Optional<{ wait: number }>
 type Written<T> = InGroup<T & Optional<{ wait: number; retry: boolean }>>
 /** The input of a route that takes a payment list. `content` is the file in Base64. Over HTTP, the file is the request body. */
 type ListUpload<T = unknown> = InGroup<ListRequest & { readonly content: string } & T>
@@ -370,9 +380,9 @@ export type Api = { readonly [TKind in Kind]: Write<TKind> } & {
   readonly checkList: [ListUpload, ListCheck]
   readonly payList: [ListUpload<Optional<{ digest: string; wait: number }>>, ListBatch]
   readonly listBatches: [Paged<Optional<{ unfinished: boolean }>>, Page<ListBatch>]
-  readonly getBatch: [InGroup<{ readonly id: string } & Optional<{ wait: number }>>, ListBatch]
+  readonly getBatch: [Followed, ListBatch]
   readonly listBatchRows: [Paged<{ readonly id: string }>, Page<ListRow>]
-  readonly cancelBatch: [InGroup<{ readonly id: string }>, ListBatch]
+  readonly cancelBatch: [ById, ListBatch]
   readonly getMember: [object, Member]
   readonly listParties: [InGroup, Page<Party>]
   readonly listRedemptions: [Paged, Page<Payment>]
@@ -382,7 +392,7 @@ export type Api = { readonly [TKind in Kind]: Write<TKind> } & {
   readonly listPayments: [Paged<Optional<{ transaction: string; all: boolean }>>, Page<Payment>]
   readonly listLinks: [InGroup, Page<AssetLink>]
   readonly listTransfers: [Paged<Optional<{ all: boolean }>>, Page<Transfer>]
-  readonly getTransfer: [InGroup<{ readonly id: string } & Optional<{ wait: number }>>, Transfer]
+  readonly getTransfer: [Followed, Transfer]
   readonly getStatement: [Paged<StatementRequest>, Statement]
   readonly getStatementFile: [Paged<StatementRequest & StatementFormat>, Statement]
   readonly listDocuments: [Paged, Page<Document>]
@@ -399,12 +409,9 @@ export type Api = { readonly [TKind in Kind]: Write<TKind> } & {
     EvidenceFile,
   ]
   readonly listOperations: [Paged<Optional<{ key: string; unfinished: boolean }>>, Page<Operation>]
-  readonly getOperation: [InGroup<{ readonly id: string } & Optional<{ wait: number }>>, Operation]
-  readonly approveOperation: [
-    InGroup<{ readonly id: string } & Optional<{ wait: number }>>,
-    Operation,
-  ]
-  readonly declineOperation: [InGroup<{ readonly id: string }>, Operation]
+  readonly getOperation: [Followed, Operation]
+  readonly approveOperation: [Followed, Operation]
+  readonly declineOperation: [ById, Operation]
   readonly getApprovalRule: [InGroup, ApprovalRule]
   readonly listMessages: [
     InGroup<Optional<{ cursor: string }>>,
