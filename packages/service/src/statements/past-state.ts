@@ -2,20 +2,16 @@
  * Reads contracts as they were after an earlier block.
  * @module
  */
-import { fromHex, isBcosError, recordOf, to0x } from '@bcos-ts/common/internal'
+import { fromHex, recordOf, to0x } from '@bcos-ts/common/internal'
 import { CallFailedError, type NativeCall, NativeContract } from '@bcos-ts/sdk/internal'
 import type { Group } from '../chain/group.ts'
 import { ServiceError } from '../errors.ts'
-
-const UNKNOWN_METHOD = -32_601
 
 class NoHistoryError extends ServiceError {}
 
 /** For `catch`: ignores that the node no longer has the state of the block. */
 export function unlessForgotten(error: unknown): undefined {
-  const isOlderNode =
-    isBcosError(error, 'SDK_RPC_ERROR') && error.details['rpcCode'] === UNKNOWN_METHOD
-  if (isOlderNode || error instanceof NoHistoryError) return undefined
+  if (error instanceof NoHistoryError) return undefined
   throw error
 }
 
