@@ -48,8 +48,13 @@ export async function shareService(
       return { error: plainErrorOf(error) }
     }
   }
+  let listener: Awaited<ReturnType<typeof serveLoopback>> | undefined
+  const stop = async (): Promise<void> => {
+    await listener?.stop()
+    await service.close()
+  }
   try {
-    const listener = await serveLoopback({
+    listener = await serveLoopback({
       authorization: token,
       bodyBytesMax: BODY_BYTES_MAX,
       refuse: (status) => ({ status, body: {} }),
@@ -63,19 +68,13 @@ export async function shareService(
         // another process may have started a service and overwritten the file.
         if (existsSync(file) && readFileSync(file, 'utf8') === address) rmSync(file)
       } finally {
-        await listener.stop()
-        await service.close()
+        await stop()
       }
     }
-    await Promise.resolve()
-      .then(() => writeDurably(file, address))
-      .catch(async (error: unknown) => {
-        await listener.stop()
-        throw error
-      })
+    writeDurably(file, address)
     return { answer: (call) => service.answer(call), close }
   } catch (error) {
-    await service.close()
+    await stop()
     throw error
   }
 }

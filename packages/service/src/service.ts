@@ -142,7 +142,7 @@ export class Service {
    * group has moved to another node.
    */
   get isInPlace(): boolean {
-    if (this.#connection.hasLostGroup) return false
+    if (this.#connection.node.hasLostGroup) return false
     const secret = memberPath(this.#connection.init.folder, 'serviceSecret')
     return (
       this.#journal.isInPlace && this.#settings.isInPlace && stampOf(secret) === this.#secretStamp

@@ -52,10 +52,9 @@ export class Upkeep {
     if (this.#isRunning) return
     this.#isRunning = true
     // The error is ignored here, because the agent already reports a node that does not answer.
-    const numbers = await this.#connection.groupsOfNode().catch(() => [])
+    const numbers = await this.#connection.node.groups().catch(() => [])
     for (const number of numbers.filter((one) => one > 1)) {
-      const state = this.#states.get(number) ?? { dueMs: 0, done: new Set<string>() }
-      this.#states.set(number, state)
+      const state = this.#states.getOrInsert(number, { dueMs: 0, done: new Set() })
       await this.#prepare(number, state)
       await state.tidying
         ?.run(this.#isOnlySigner)

@@ -29,7 +29,7 @@ export class Connection {
   readonly clock: Clock
   readonly timeOfDay: Clock
   readonly timers: Timers
-  readonly #node: NodeLink
+  readonly node: NodeLink
   readonly #members: Cache<readonly NamedMember[]>
   readonly #hosted: Cache<readonly HostedGroup[]>
   readonly #groups: Cache<Group>
@@ -46,15 +46,7 @@ export class Connection {
     this.#hosted = new Cache(this.clock, VALID_MS)
     this.#groups = new Cache(this.clock, Infinity)
     this.keys = new Keys(init)
-    this.#node = new NodeLink(init, kind, this.clock)
-  }
-
-  /**
-   * Whether a group has moved from the member's first node to another of its nodes. Sending to that group then needs a
-   * new `Connection`.
-   */
-  get hasLostGroup(): boolean {
-    return this.#node.hasLostGroup
+    this.node = new NodeLink(init, kind, this.clock)
   }
 
   members(): Promise<readonly NamedMember[]> {
@@ -63,11 +55,6 @@ export class Connection {
 
   hostedGroups(): Promise<readonly HostedGroup[]> {
     return this.#hosted.get('', () => this.init.host.groups())
-  }
-
-  /** The numbers of the groups that the node runs or forwards. */
-  groupsOfNode(): Promise<readonly number[]> {
-    return this.#node.groups()
   }
 
   /** Drops the cached members and groups, so that the next answers come from the agent. */
@@ -90,7 +77,7 @@ export class Connection {
       // Unlock the member's encrypted keys now, because `Group` later reads the viewing keys synchronously and cannot wait
       // for that.
       await unlockMember(this.init.folder)
-      const transport = await this.#node.transportOf(groupId)
+      const transport = await this.node.transportOf(groupId)
       const suite = (await createNodeSuites())[(await new Client({ transport }).suite()).name]
       const client = new Client({
         transport,
@@ -105,6 +92,6 @@ export class Connection {
   }
 
   async close(): Promise<void> {
-    await Promise.all([...this.#clients, this.#node].map((one) => one.close()))
+    await Promise.all([...this.#clients, this.node].map((one) => one.close()))
   }
 }

@@ -24,8 +24,8 @@ import { memberPath } from '@bcos-ts/shell/internal'
 import type { Cause } from '../api/types.ts'
 import { Cache } from '../cache.ts'
 import { refuse, unlessRefused } from '../errors.ts'
-import type { HostedGroup, NamedMember, ServiceInit } from '../host.ts'
-import { type Keys, MAIN } from '../store/keys.ts'
+import { type HostedGroup, MAIN, type NamedMember, type ServiceInit } from '../host.ts'
+import type { Keys } from '../store/keys.ts'
 import {
   InvoiceMemory,
   NewAssets,
@@ -145,9 +145,7 @@ export class Group {
    */
   queueOf(name: string, lane: 'money' | 'documents' = 'money'): PaymentQueue {
     const key = `${lane} ${name}`
-    const queue = this.#queues.get(key) ?? new PaymentQueue(PENDING_PAYMENTS_MAX)
-    this.#queues.set(key, queue)
-    return queue
+    return this.#queues.getOrInsertComputed(key, () => new PaymentQueue(PENDING_PAYMENTS_MAX))
   }
 
   /**

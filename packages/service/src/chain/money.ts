@@ -77,15 +77,17 @@ export async function fundedWallet(
   return { wallet, viewingKey }
 }
 
+/** Reads the balance of an address in an ERC-20 token. */
+export const tokensOf = async (group: Group, token: string, owner: string): Promise<bigint> =>
+  BigInt(await group.read(token, 'balanceOf(address)', 'uint256', owner))
+
 /** Throws `SERVICE_REFUSED` if the account's balance of a public asset is below `units`. */
 export async function assertTokens(
   { group, account }: Step,
   asset: KnownAsset,
   units: bigint,
 ): Promise<void> {
-  const balance = BigInt(
-    await group.read(asset.id, 'balanceOf(address)', 'uint256', account.address),
-  )
+  const balance = await tokensOf(group, asset.id, account.address)
   if (balance < units) refuseAmount(balance, asset)
 }
 

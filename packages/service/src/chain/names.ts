@@ -101,10 +101,6 @@ export class Names {
     return this.asset(assetIdOf({ id, isHidden: true }))
   }
 
-  token(address: string): Promise<KnownAsset> {
-    return this.asset(address)
-  }
-
   /** The assets that `NAME` or `MEMBER/NAME` can mean. */
   async claims(text: string): Promise<readonly Claim[]> {
     return ofMemberIn(text, await this.#allClaims(text))

@@ -103,9 +103,7 @@ export class NumbersInMemory implements NumberStore {
   }
 
   addEntry(key: string, entry: NumberEntry): void {
-    const entries = this.#entries.get(key) ?? []
-    entries.push(entry)
-    this.#entries.set(key, entries)
+    this.#entries.getOrInsert(key, []).push(entry)
   }
 }
 

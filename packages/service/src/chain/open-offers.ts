@@ -5,10 +5,13 @@
 import { findSettlementAccount, readOffer, type StoredOffer } from '@bcos-ts/privacy/internal'
 import type { Group } from './group.ts'
 
-async function readAll(group: Group, ids: Iterable<string> = []): Promise<StoredOffer[]> {
-  const offers: StoredOffer[] = []
-  for (const id of ids) offers.push(await readOffer(group.hidden, id))
-  return offers
+const readAll = (group: Group, ids: Iterable<string> = []): Promise<StoredOffer[]> =>
+  Array.fromAsync(ids, (id) => readOffer(group.hidden, id))
+
+/** Returns the id of the offer at a position of an account's offer history. */
+export function offerAt(group: Group, asset: string, owner: string, at: number): Promise<string> {
+  const signature = 'offerAt(string,address,uint256)'
+  return group.read(group.hidden.address, signature, 'bytes32', asset, owner, at)
 }
 
 /** Returns the offers that an account has made and that still lock its money. */
@@ -35,8 +38,7 @@ async function* idsAmong(
   const at = group.hidden.address
   const holders = Number(await group.read(at, 'holderCount(string)', 'uint256', asset))
   if (end - start <= holders) {
-    for (let index = end - 1; index >= start; index--)
-      yield group.read(at, 'offerAt(string,address,uint256)', 'bytes32', asset, address, index)
+    for (let index = end - 1; index >= start; index--) yield offerAt(group, asset, address, index)
     return
   }
   for (let index = 0; index < holders; index++) {

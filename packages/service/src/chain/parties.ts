@@ -12,8 +12,7 @@ import { foldedName } from '@bcos-ts/sdk/internal/audit'
 import type { Party } from '../api/types.ts'
 import { Cache } from '../cache.ts'
 import { fail, refuse, unlessRefused } from '../errors.ts'
-import type { NamedMember } from '../host.ts'
-import { MAIN } from '../store/keys.ts'
+import { MAIN, type NamedMember } from '../host.ts'
 import { type RightChange, rightChangesOf } from './past-rights.ts'
 
 const ADDRESS = /^0x[0-9a-f]{40}$/i
@@ -291,17 +290,11 @@ export class Parties {
   async #allOwners(): Promise<ReadonlyMap<string, readonly [NamedMember, Account]>> {
     const members = await this.#directory.members()
     const { groupId } = this.#hidden.client
-    const owners =
-      this.#owners.get(members) ??
-      new Map(
-        members.flatMap((member) =>
-          member.accounts
-            .filter(({ group = groupId }) => group === groupId)
-            .map((account) => [account.address, [member, account] as const]),
-        ),
-      )
-    this.#owners.set(members, owners)
-    return owners
+    const entriesOf = (member: NamedMember) =>
+      member.accounts
+        .filter(({ group = groupId }) => group === groupId)
+        .map((account) => [account.address, [member, account] as const] as const)
+    return this.#owners.getOrInsertComputed(members, () => new Map(members.flatMap(entriesOf)))
   }
 }
 

@@ -1,3 +1,8 @@
+/**
+ * Encrypts the reference of a payment, which is the payer's free text, and decrypts it as payer, receiver or regulator
+ * (protocol/service §5).
+ * @module
+ */
 import { bareHex, equalBytes, fromHex, fromUtf8, sleep, utf8 } from '@bcos-ts/common/internal'
 import {
   type ReferenceParties,
@@ -10,11 +15,6 @@ import { ZERO_ADDRESS } from '@bcos-ts/protocol/internal'
 import { HIDDEN_ASSET_ADDRESS, HiddenSignature } from '@bcos-ts/protocol/internal/hidden'
 import type { IndexedTransfer } from '@bcos-ts/protocol/internal/ports'
 import { transactionOf } from '@bcos-ts/sdk/internal'
-/**
- * Encrypts the reference of a payment, which is the payer's free text, and decrypts it as payer, receiver or regulator
- * (protocol/service §5).
- * @module
- */
 import type { CommonTerms } from '../api/terms.ts'
 import type { Terms } from '../api/types.ts'
 import { Cache } from '../cache.ts'

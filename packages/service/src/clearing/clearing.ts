@@ -313,14 +313,12 @@ export class Clearing {
   }
 
   #watch(number: number): WatchedGroup {
-    const group = this.#groups.get(number) ?? {
+    return this.#groups.getOrInsertComputed(number, () => ({
       dueMs: 0,
       searchMs: 0,
       links: new Map(),
       scans: new SerialQueue(),
-    }
-    this.#groups.set(number, group)
-    return group
+    }))
   }
 
   /**

@@ -8,6 +8,7 @@
 import { everyItem } from '@bcos-ts/sdk'
 import type { Group } from '../chain/group.ts'
 import { correctionOf, type Link, reportOf, TRANSFER_ENDED } from '../chain/links.ts'
+import { positionOf } from '../chain/position.ts'
 import type { GroupContext } from '../group-context.ts'
 import { LINK_ACCOUNT } from '../host.ts'
 import type { OperationRecord } from '../operations/record.ts'
@@ -66,12 +67,8 @@ export function succeeded(
 async function* namedOrders(here: GroupContext, link: Link, blocks: Blocks) {
   const filter = { ...blocks, from: link.account, order: 'oldest', limit: 1000 } as const
   for await (const one of everyItem(here.group.client.index.transfers, filter)) {
-    const { transactionHash: hash, blockNumber: block, transactionIndex: index } = one
-    const {
-      role,
-      id = '',
-      link: address,
-    } = here.store.committedAt({ hash, block, index })?.terms.transfer ?? {}
+    const { transfer } = here.store.committedAt(positionOf(one))?.terms ?? {}
+    const { role, id = '', link: address } = transfer ?? {}
     if (role === 'delivery' && address === link.address)
       yield { transfer: id, lost: 'order', hash: id } as const
   }

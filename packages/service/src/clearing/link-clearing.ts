@@ -19,6 +19,7 @@ import {
   stateOf,
 } from '../chain/links.ts'
 import { actingFor } from '../chain/money.ts'
+import { positionOf } from '../chain/position.ts'
 import { fail, refuse } from '../errors.ts'
 import type { GroupContext } from '../group-context.ts'
 import { LINK_ACCOUNT } from '../host.ts'
@@ -285,12 +286,7 @@ export class LinkClearing {
    */
   #knowsKeys(): boolean {
     const { store, operations } = this.#here
-    const {
-      transactionHash: hash,
-      blockNumber: block,
-      transactionIndex: index,
-    } = this.link.creation
-    const record = store.committedAt({ hash, block, index })
+    const record = store.committedAt(positionOf(this.link.creation))
     return record !== undefined && operations.idOf(record.key) === record.id
   }
 

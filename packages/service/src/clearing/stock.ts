@@ -7,8 +7,7 @@
  * reading of the stock, minus the claims since, is therefore never too high, and only a refusal needs a new reading.
  * @module
  */
-import { assert } from '@bcos-ts/common'
-import { SerialQueue } from '@bcos-ts/common/internal'
+import { assert, SerialQueue } from '@bcos-ts/common/internal'
 import { findVault } from '@bcos-ts/privacy/internal'
 import { everyItem } from '@bcos-ts/sdk'
 import { amountText, moneyText, unitsOf } from '../chain/amounts.ts'
@@ -148,14 +147,12 @@ export class Stock {
   }
 
   #holdingOf({ id }: KnownAsset): Holding {
-    const holding = this.#holdings.get(id) ?? {
+    return this.#holdings.getOrInsertComputed(id, () => ({
       claims: new Map(),
       claimed: 0n,
       turns: new SerialQueue(),
       begunReadings: 0,
-    }
-    this.#holdings.set(id, holding)
-    return holding
+    }))
   }
 
   #addClaim(holding: Holding, record: OperationRecord, units: bigint): void {

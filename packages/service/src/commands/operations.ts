@@ -3,14 +3,14 @@
  * @module
  */
 import { EXIT_OK } from '@bcos-ts/shell/internal/client'
-import type { Operation, Page, State } from '../api/types.ts'
+import type { Operation, State } from '../api/types.ts'
 import { refuse } from '../errors.ts'
 import { type Actor, LOCAL_ACTOR } from '../host.ts'
 import { safe } from '../text.ts'
 import { followAllowed } from './lists/batches.ts'
 import { type MemberContext, readPages, show, showList, timeText } from './member-context.ts'
 import { isNamed, numberOf } from './numbers.ts'
-import { follow, progressOf, reportUnsuccessful } from './perform.ts'
+import { follow, reportUnsuccessful } from './perform.ts'
 
 const STATES: Readonly<Record<State, string>> = {
   awaitingApproval: 'awaits a second person',
@@ -22,11 +22,7 @@ const STATES: Readonly<Record<State, string>> = {
   declined: 'declined',
 }
 
-const read = (
-  { client, group }: MemberContext,
-  unfinished: boolean,
-  limit: number,
-): Promise<Page<Operation>> =>
+const read = ({ client, group }: MemberContext, unfinished: boolean, limit: number) =>
   readPages(limit, (paging) => client.call('listOperations', { group, unfinished, ...paging }))
 
 export async function printOperations(
@@ -78,13 +74,10 @@ export async function approveOperation(
   // The operation's short number and its id approve only the request as it was first made. If the request has changed since,
   // the user must type its `approvalId`, which identifies the changed content.
   const named = number === approvalId ? approvalId : id
-  const operation = await follow(
-    context,
-    (timing, isFirst) =>
-      isFirst && state === 'awaitingApproval'
-        ? client.call('approveOperation', { group, id: named, ...timing }, { key: id, knownActors })
-        : client.call('getOperation', { group, id, ...timing }),
-    progressOf(context),
+  const operation = await follow(context, (timing, isFirst) =>
+    isFirst && state === 'awaitingApproval'
+      ? client.call('approveOperation', { group, id: named, ...timing }, { key: id, knownActors })
+      : client.call('getOperation', { group, id, ...timing }),
   )
   if (operation.state === 'awaitingApproval' && !operation.approvedBy.includes(LOCAL_ACTOR.name))
     refuse('forOperator', {

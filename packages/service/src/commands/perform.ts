@@ -70,10 +70,11 @@ async function findOperation(context: MemberContext, key: string): Promise<Opera
  * service is unavailable, the first request throws, while later ones are retried.
  */
 export async function follow(
-  { clock, timers, waitSeconds }: MemberContext,
+  context: MemberContext,
   send: (timing: { readonly wait: number }, isFirst: boolean) => Promise<Operation>,
-  onWaiting: (operation: Operation) => void,
 ): Promise<Operation> {
+  const { clock, timers, waitSeconds } = context
+  const onWaiting = progressOf(context)
   const endMs = clock.nowMs() + 1000 * waitSeconds
   const timing = { wait: Math.min(POLL_SECONDS, waitSeconds) }
   let operation = await send(timing, true).catch(unlessFailed)
@@ -91,32 +92,8 @@ export async function follow(
   return operation
 }
 
-/** Sends a write with its idempotency key, and waits for its outcome. */
-function submit<TKind extends Kind>(
-  context: MemberContext,
-  write: Pick<ServiceCall, 'key' | 'upload'> & {
-    readonly kind: TKind
-    readonly request: Requests[TKind]
-    readonly isRetry: boolean
-  },
-  onWaiting: (operation: Operation) => void,
-): Promise<Operation> {
-  const { kind, request, isRetry, ...options } = write
-  const input: Requests[Kind] = request
-  return follow(
-    context,
-    (timing, isFirst) =>
-      context.client.call<Kind>(
-        kind,
-        { group: context.group, ...input, ...timing, retry: isRetry && isFirst },
-        options,
-      ),
-    onWaiting,
-  )
-}
-
 /** Returns a function that shows that an operation is waiting. If the output is not a terminal, it prints only problems, each once. */
-export function progressOf({ terminal }: MemberContext): (operation: Operation) => void {
+function progressOf({ terminal }: MemberContext): (operation: Operation) => void {
   let shown = ''
   return ({ text, problem }) => {
     const line = safe(`${text}: waiting${problem === undefined ? '' : ` (${problem.message})`} …`)
@@ -172,7 +149,8 @@ export async function perform(
       : { key: context.key, isNew: false, forget: () => {} }
   const operations: Operation[] = []
   const earlier: Operation[] = []
-  const step: Step = async (kind, input, { group = context.group, ...options } = {}) => {
+  const step: Step = async (kind, input, options = {}) => {
+    const { group = context.group, upload } = options
     const inGroup = { ...context, group }
     const key = operations.length === 0 ? pending.key : `${pending.key}/${operations.length + 1}`
     const known = pending.isNew ? undefined : await findOperation(inGroup, key)
@@ -182,8 +160,11 @@ export async function perform(
     if (known !== undefined && mayTakeEffect(known)) earlier.push(known)
     else if (PAYING.has(kind) && 'asset' in input)
       await requireAcceptedAuditor(context, input.asset ?? '')
-    const write = { kind, request: input, key, isRetry, ...options }
-    const operation = await submit(inGroup, write, progressOf(context))
+    const fields: Requests[Kind] = input
+    const operation = await follow(inGroup, (timing, isFirst) => {
+      const call = { group, ...fields, ...timing, retry: (options.isRetry ?? isRetry) && isFirst }
+      return context.client.call<Kind>(kind, call, { key, upload })
+    })
     operations.push(operation)
     if (operation.state !== 'succeeded') throw new Stopped()
     return operation

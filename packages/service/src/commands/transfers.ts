@@ -1,6 +1,11 @@
+/**
+ * The commands that link an asset to another group, pay a receiver in that group, and show the state of such a
+ * transfer.
+ * @module
+ */
 import { sleep } from '@bcos-ts/common/internal'
-import { EXIT_OK, UsageError } from '@bcos-ts/shell/internal/client'
-import type { Operation, Transfer } from '../api/types.ts'
+import { EXIT_FAILURE, EXIT_OK, UsageError } from '@bcos-ts/shell/internal/client'
+import type { Transfer } from '../api/types.ts'
 import { moneyText } from '../chain/amounts.ts'
 import { findGroup } from '../chain/group-names.ts'
 import { partyText } from '../chain/party-text.ts'
@@ -17,15 +22,9 @@ import {
   timeText,
 } from './member-context.ts'
 import { moneyOf, type TypedMoney } from './money.ts'
-/**
- * The commands that link an asset to another group, pay a receiver in that group, and show the state of such a
- * transfer.
- * @module
- */
 import { paymentOf, type TypedPayment } from './pay.ts'
 import { type Conclusion, EXIT_UNFINISHED, perform } from './perform.ts'
 
-const EXIT_RETURNED = 1
 const POLL_SECONDS = 2
 const ID = /^0x[0-9a-f]{64}$/
 
@@ -156,7 +155,7 @@ function conclusionOf(transfer: Transfer): Conclusion {
   const { id, state } = transfer
   const text = `${transferText(transfer)}.`
   if (state !== 'waiting')
-    return { sentence: text, exitCode: state === 'delivered' ? EXIT_OK : EXIT_RETURNED, transfer }
+    return { sentence: text, exitCode: state === 'delivered' ? EXIT_OK : EXIT_FAILURE, transfer }
   const sentence = `${text} The transfer ends as delivered or returned, so do not pay it in another way. Its id is ${id}.`
   return { sentence, exitCode: EXIT_UNFINISHED, transfer }
 }
@@ -172,7 +171,7 @@ export async function payAcross(
     ...(await paymentOf(context, given)),
   }
   return perform(context, ['transfer', request], async (step) => {
-    const { transaction = '' }: Operation = await step('transfer', request)
+    const { transaction = '' } = await step('transfer', request)
     return conclusionOf(await awaitEnd(context, transaction))
   })
 }

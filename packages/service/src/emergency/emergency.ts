@@ -117,16 +117,10 @@ export class Emergency {
   }
 
   async report(group: Group, text: string): Promise<void> {
-    this.parts.onReport(await this.#inGroup(group, text))
+    this.parts.onReport(safe(`${await group.name()}: ${text}`))
   }
 
   async leave(group: Group, text: string): Promise<void> {
-    this.left.push(await this.#inGroup(group, text))
-  }
-
-  async #inGroup({ number }: Group, text: string): Promise<string> {
-    const { name = number } =
-      (await this.connection.hostedGroups()).find((one) => one.number === number) ?? {}
-    return safe(`${name}: ${text}`)
+    this.left.push(safe(`${await group.name()}: ${text}`))
   }
 }

@@ -9,8 +9,8 @@ import type { PreviousFolderState } from '../call.ts'
 import type { Connection } from '../chain/connection.ts'
 import type { Group } from '../chain/group.ts'
 import { fail } from '../errors.ts'
+import { MAIN } from '../host.ts'
 import type { Marks } from '../operations/marks.ts'
-import { MAIN } from '../store/keys.ts'
 import type { FormerService, Settings, SettingsContent } from '../store/settings.ts'
 
 export class InheritedState {

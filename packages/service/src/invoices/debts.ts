@@ -180,11 +180,8 @@ class DebtIndex implements Debts {
       this.#byReceivable.set(debt.number, debt)
       addNumber(this.numbers, keys, [debt.number, debt.amount])
       for (const member of new Set(membersOwed(debt, memberOf)))
-        for (const trait of [debt.amount, ...digitTraitsOf(keys)]) {
-          const equal = this.#byTrait.get(`${member} ${trait}`) ?? []
-          equal.push(debt)
-          this.#byTrait.set(`${member} ${trait}`, equal)
-        }
+        for (const trait of [debt.amount, ...digitTraitsOf(keys)])
+          this.#byTrait.getOrInsert(`${member} ${trait}`, []).push(debt)
     }
   }
 

@@ -61,11 +61,9 @@ export class Settlements {
   async #isCallOf(contract: string, transfer: IndexedTransfer): Promise<boolean> {
     const { blockNumber: block, transactionHash } = transfer
     const calls = await this.#calls.get(String(block), async () => {
-      const hashes = new Set<string>()
       const filter = { contract, fromBlock: block, toBlock: block }
-      for await (const one of everyItem(this.#group.client.index.transactions, filter))
-        hashes.add(one.transactionHash)
-      return hashes
+      const all = everyItem(this.#group.client.index.transactions, filter)
+      return new Set(await Array.fromAsync(all, (one) => one.transactionHash))
     })
     return calls.has(transactionHash)
   }

@@ -104,9 +104,7 @@ export class BatchStore {
   async rows(id: string, first = 0, limit: number = Infinity): Promise<StoredRow[]> {
     const { gt, lt } = below(this.#key('batchRow', `${id}/`))
     const range = { gt: first === 0 ? gt : gt + padded(first - 1), lt, limit }
-    const rows: StoredRow[] = []
-    for await (const [, text] of this.#journal.entries(range)) rows.push(JSON.parse(text))
-    return rows
+    return Array.fromAsync(this.#journal.entries(range), ([, text]): StoredRow => JSON.parse(text))
   }
 
   unfinished(): Promise<readonly BatchRecord[]> {
@@ -150,8 +148,7 @@ export class BatchStore {
   }
 
   async #list(range: KeyRange): Promise<readonly BatchRecord[]> {
-    const ids: string[] = []
-    for await (const [, id] of this.#journal.entries(range)) ids.push(id)
+    const ids = await Array.fromAsync(this.#journal.entries(range), ([, id]) => id)
     return ids.flatMap((id) => this.get(id) ?? [])
   }
 

@@ -1,8 +1,8 @@
-import type { ListCheck, ListRequest, ListTotal } from '../api/list-types.ts'
 /**
  * The dry run of a payment list: works out what paying an uploaded file would do, and changes nothing.
  * @module
  */
+import type { ListCheck, ListRequest, ListTotal } from '../api/list-types.ts'
 import { rowOptionsIn } from '../api/payment-options.ts'
 import type { ActionScope } from '../chain/action.ts'
 import { amountText, unitsOf } from '../chain/amounts.ts'

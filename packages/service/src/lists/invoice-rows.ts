@@ -1,10 +1,10 @@
-import { isBcosError } from '@bcos-ts/common'
-import type { ListRefusal, ListRow } from '../api/list-types.ts'
 /**
  * Checks the rows of a payment list against the invoices that this member owes. Each row repays an invoice, is an
  * ordinary payment, or is refused.
  * @module
  */
+import { isBcosError } from '@bcos-ts/common'
+import type { ListRefusal, ListRow } from '../api/list-types.ts'
 import { type PaymentOptions, type RowOptions, withoutChoices } from '../api/payment-options.ts'
 import type { Terms } from '../api/types.ts'
 import type { ActionScope, InvoicePayment } from '../chain/action.ts'

@@ -3,16 +3,14 @@
  * to pay its rows) in one step, one file at a time for each account.
  * @module
  */
-import { assert, type Timers } from '@bcos-ts/common'
-import { KeyedQueue } from '@bcos-ts/common/internal'
+import { assert, KeyedQueue, type Timers } from '@bcos-ts/common/internal'
 import { foldedName } from '@bcos-ts/sdk/internal/text'
 import type { ListBatch, ListCheck, ListRequest, ListRow } from '../api/list-types.ts'
 import type { Page } from '../api/types.ts'
 import type { ActionScope, InvoicePayment } from '../chain/action.ts'
 import { assertAuditorIsAccepted } from '../chain/money.ts'
 import { problemOf, refusal, refuse } from '../errors.ts'
-import type { Actor } from '../host.ts'
-import { MAIN } from '../host.ts'
+import { type Actor, MAIN } from '../host.ts'
 import { assertMayDecide } from '../operations/decisions.ts'
 import type { OperationStore } from '../operations/operation-store.ts'
 import type { Operations } from '../operations/operations.ts'
@@ -20,6 +18,7 @@ import { shownOperation } from '../operations/record.ts'
 import { digestOf } from '../store/digest.ts'
 import type { Journal } from '../store/journal.ts'
 import { bareKey } from '../store/request-identity.ts'
+import { waitFor } from '../wait.ts'
 import {
   type BatchRecord,
   BatchStore,
@@ -63,15 +62,13 @@ export class Lists {
   #isStopped = false
 
   constructor(parts: ListsParts) {
-    const exclusively = <T>(account: string, task: () => Promise<T> | T): Promise<T> =>
-      this.#accounts.run(account, 1, async () => task())
     this.#parts = parts
     this.#batches = new BatchStore(parts.journal, parts.group.number)
     this.#reader = new ListReader(parts, parts.hasThreads)
     this.#batchParts = {
       ...parts,
       batches: this.#batches,
-      exclusively,
+      exclusively: (account, task) => this.#accounts.run(account, 1, async () => task()),
       inspect: (batch) => {
         const others = this.#unfinishedOf(batch.record.account).filter(
           (one) => one !== batch && one.record.state === 'running',
@@ -147,14 +144,8 @@ export class Lists {
   async outcome(id: string, waitSeconds: number, { name }: Actor): Promise<ListBatch> {
     const { store, timers } = this.#parts
     const batch = this.#unfinished.get(id)
-    if (batch !== undefined && store.getUnfinished(id) === undefined && waitSeconds > 0) {
-      const cancels: (() => void)[] = []
-      await new Promise<void>(
-        (resolve) =>
-          void cancels.push(batch.whenFinished(resolve), timers.after(1000 * waitSeconds, resolve)),
-      )
-      for (const cancel of cancels) cancel()
-    }
+    if (batch !== undefined && store.getUnfinished(id) === undefined && waitSeconds > 0)
+      await waitFor(timers, 1000 * waitSeconds, (done) => batch.whenFinished(done))
     const record = this.#get(id)
     if (!isUnfinished(record) && !record.isReported && name === record.requestedBy)
       this.#batches.save({ ...record, isReported: true })

@@ -5,8 +5,7 @@
  * was also read in a wrong encoding. Both need the user's consent.
  * @module
  */
-import { assert } from '@bcos-ts/common'
-import { groupBy } from '@bcos-ts/common/internal'
+import { assert, groupBy } from '@bcos-ts/common/internal'
 import { mapInSlices } from '../operations/slices.ts'
 import { isStableSerial } from '../store/list-rows.ts'
 import type { Entry } from './entries.ts'

@@ -64,15 +64,8 @@ export function repeatedPayments(
   const garbledPaymentOf = garbledPaymentFinder(entries)
   /** Caches the lookups, because a file can have thousands of equal rows. */
   const answers = new Map<string, Entry | undefined>()
-  const find = (
-    debt: string,
-    question: string,
-    fits: (entry: Entry) => boolean,
-  ): Entry | undefined => {
-    const name = `${question} ${debt}`
-    if (!answers.has(name)) answers.set(name, byDebt.get(debt)?.find(fits))
-    return answers.get(name)
-  }
+  const find = (debt: string, question: string, fits: (entry: Entry) => boolean) =>
+    answers.getOrInsertComputed(`${question} ${debt}`, () => byDebt.get(debt)?.find(fits))
   const equalTo = (row: Row): Entry | undefined => {
     const hasSerial = isStableSerial(row.serial)
     const hasInvoice = row.invoice !== ''

@@ -23,8 +23,7 @@ export async function pageOfRecords(
       .filter(([place]) => place > (cursor ?? ''))
       .toSorted(([a], [b]) => (a < b ? -1 : 1))
       .slice(0, limit)
-  const found: (readonly [string, OperationRecord])[] = []
-  const range = { reverse: true, limit, ...(cursor && { lt: cursor }) }
-  for await (const entry of store.list('list', range)) found.push(entry)
-  return found
+  return Array.fromAsync(
+    store.list('list', { reverse: true, limit, ...(cursor && { lt: cursor }) }),
+  )
 }

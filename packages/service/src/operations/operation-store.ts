@@ -7,6 +7,7 @@
  */
 import { rmSync } from 'node:fs'
 import type { Clock } from '@bcos-ts/common'
+import type { Position } from '../chain/position.ts'
 import { below, type Change, type Journal, type KeyRange, padded } from '../store/journal.ts'
 import { IdFilter } from './id-filter.ts'
 import { InvoiceIndex } from './invoice-index.ts'
@@ -18,13 +19,6 @@ import { endsOnlyInBlock, isFinished, type OperationRecord } from './record.ts'
  * journal has read the chain.
  */
 export const BLOCKS_AHEAD = 500
-
-/** Where a transaction is in the chain. */
-export interface Position {
-  readonly hash: string
-  readonly block: number
-  readonly index: number
-}
 
 /** Called with the finished operation, or with `undefined` if its outcome could not be stored. */
 type Listener = (finished: OperationRecord | undefined) => void
@@ -248,8 +242,7 @@ export class OperationStore {
 
   /** Calls the listener once, when the operation has a durable outcome. Returns a function that cancels this. */
   whenFinished(id: string, listener: Listener): () => void {
-    const waiters = this.#waiters.get(id) ?? new Set()
-    this.#waiters.set(id, waiters.add(listener))
+    const waiters = this.#waiters.getOrInsert(id, new Set()).add(listener)
     return () => void (waiters.delete(listener) && waiters.size === 0 && this.#waiters.delete(id))
   }
 

@@ -12,6 +12,7 @@ import { type Actor, LINK_ACCOUNT, SERVICE_ACTOR } from '../host.ts'
 import { explain, type Explanation } from '../refusals/reasons.ts'
 import { bareKey, digestOf, spellingsOf } from '../store/request-identity.ts'
 import type { StoredRule } from '../store/settings.ts'
+import { waitFor } from '../wait.ts'
 import { allowanceFor, isListed } from './approval.ts'
 import {
   approvalOf,
@@ -32,7 +33,13 @@ import {
 import { Runner, type RunnerParts } from './runner.ts'
 import { Scanner } from './scanner.ts'
 import { Slices } from './slices.ts'
-import { hasForeignEnding, type OperationEvent, step } from './step.ts'
+import {
+  hasForeignEnding,
+  type NewOperation,
+  type OperationEvent,
+  type Requested,
+  step,
+} from './step.ts'
 import { type Resolved, resolveSubmission, type Submission } from './submission.ts'
 
 const UNFINISHED_MAX = 10_000
@@ -145,31 +152,14 @@ export class Operations {
     }: Pick<OperationRecord, 'requestedBy' | 'approvedBy' | 'counted'>,
   ): Promise<() => Promise<void>> {
     const { kind, key, request } = row
-    const { group } = this.#parts.scope
     await this.scanner.height()
     const { terms } = await this.#resolve(row)
     await this.#slices.enter()
     return () => {
-      const id = this.idOf(key)
       const digest = digestOf(kind, request, undefined)
-      const operation = {
-        id,
-        group: group.number,
-        key,
-        digest,
-        kind,
-        terms,
-        timeMs: group.nowMs(),
-        counted,
-      }
+      const operation = { id: this.idOf(key), key, digest, kind, terms, counted }
       const actor = { name: requestedBy, credential: '', isPerson: false }
-      return this.#apply(id, {
-        type: 'requested',
-        operation,
-        actor,
-        needsApproval: false,
-        approvedBy,
-      })
+      return this.#request(operation, { actor, needsApproval: false, approvedBy })
     }
   }
 
@@ -185,15 +175,8 @@ export class Operations {
   order(
     own: Pick<OperationRecord, 'key' | 'terms' | 'counted'> & { readonly kind: Kind },
   ): Promise<void> {
-    const { group } = this.#parts.scope
-    const id = this.idOf(own.key)
-    const operation = { ...own, id, group: group.number, digest: own.kind, timeMs: group.nowMs() }
-    return this.#apply(id, {
-      type: 'requested',
-      operation,
-      actor: SERVICE_ACTOR,
-      needsApproval: false,
-    })
+    const operation = { ...own, id: this.idOf(own.key), digest: own.kind }
+    return this.#request(operation, { actor: SERVICE_ACTOR, needsApproval: false })
   }
 
   /** Stores an operation without a transaction, which only asks a second person to approve a vote or a payment list. */
@@ -201,9 +184,7 @@ export class Operations {
     asked: Pick<OperationRecord, 'id' | 'kind' | 'digest' | 'terms'>,
     actor: Actor,
   ): Promise<void> {
-    const { group } = this.#parts.scope
-    const operation = { ...asked, group: group.number, key: '', timeMs: group.nowMs() }
-    return this.#apply(asked.id, { type: 'requested', operation, actor, needsApproval: true })
+    return this.#request({ ...asked, key: '' }, { actor, needsApproval: true })
   }
 
   /** Declines a pending approval of a vote or payment list, or cancels the payout of a transfer between groups. */
@@ -221,18 +202,12 @@ export class Operations {
     if (this.#get(id).block !== undefined) await this.scanner.seenBlocks.assertNoneLost()
     if (this.#hasForeignEnding(this.#get(id))) await this.checkEndings([id], 'all')
     const first = this.#get(id)
-    const cancels: (() => void)[] = []
     const mustWait = !isFinished(first) && first.state !== 'awaitingApproval' && waitSeconds > 0
     const finished = mustWait
-      ? await new Promise<OperationRecord | void>(
-          (resolve) =>
-            void cancels.push(
-              store.whenFinished(id, resolve),
-              timers.after(1000 * waitSeconds, resolve),
-            ),
+      ? await waitFor<OperationRecord>(timers, 1000 * waitSeconds, (done) =>
+          store.whenFinished(id, done),
         )
       : undefined
-    for (const cancel of cancels) cancel()
     const record = finished ?? this.#get(id)
     if (!isFinished(first) && this.#hasForeignEnding(record))
       return this.outcome(id, waitSeconds, digest)
@@ -442,19 +417,23 @@ export class Operations {
   ): Promise<void> {
     const { store, scope } = this.#parts
     this.#assertRoomFor(actor)
-    const [group, timeMs] = [scope.group.number, scope.group.nowMs()]
+    const timeMs = scope.group.nowMs()
     const allowance =
       isReset && rule !== undefined
         ? {}
         : allowanceFor(this.rule, store, { kind, terms, asset, timeMs })
     const counted = allowance?.counted
-    const operation = { id, group, key, digest, kind, terms, payload, rule, timeMs, counted }
-    return this.#apply(id, {
-      type: 'requested',
-      operation,
-      actor,
-      needsApproval: allowance === undefined,
-    })
+    const operation = { id, key, digest, kind, terms, payload, rule, counted }
+    return this.#request(operation, { actor, needsApproval: allowance === undefined }, timeMs)
+  }
+
+  #request(
+    fields: Omit<NewOperation, 'group' | 'timeMs'>,
+    requester: Omit<Requested, 'type' | 'operation'>,
+    timeMs: number = this.#parts.scope.group.nowMs(),
+  ): Promise<void> {
+    const operation = { ...fields, group: this.#parts.scope.group.number, timeMs }
+    return this.#apply(fields.id, { type: 'requested', operation, ...requester })
   }
 
   /**

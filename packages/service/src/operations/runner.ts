@@ -22,8 +22,8 @@ import type { TermsOf } from '../api/terms.ts'
 import type { Kind } from '../api/types.ts'
 import type { Action, Plan, Step } from '../chain/action.ts'
 import { problemOf, refuse, ServiceError, unlessOutage } from '../errors.ts'
+import { MAIN } from '../host.ts'
 import { planLink } from '../payments/chained-payments.ts'
-import { MAIN } from '../store/keys.ts'
 import { BLOCKS_AHEAD } from './operation-store.ts'
 import {
   ACTIONS,

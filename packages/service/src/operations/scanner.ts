@@ -5,7 +5,7 @@
  * Invariant: the journal has every transaction of the service up to the last scanned block (the *scanned height*).
  * @module
  */
-import { bareHex, isBcosError, messageOf, type Timers } from '@bcos-ts/common/internal'
+import { bareHex, groupBy, isBcosError, messageOf, type Timers } from '@bcos-ts/common/internal'
 import { outcomeOf, ZERO_ADDRESS } from '@bcos-ts/protocol/internal'
 import {
   type MinedTransaction,
@@ -14,6 +14,7 @@ import {
   type TransactionReceipt,
 } from '@bcos-ts/sdk/internal'
 import type { ActionScope } from '../chain/action.ts'
+import { positionOf } from '../chain/position.ts'
 import { fail, problemOf, refusal, unlessOutage } from '../errors.ts'
 import type { Settings } from '../store/settings.ts'
 import { countedAgain } from './approval.ts'
@@ -303,13 +304,9 @@ export class Scanner {
     // The progress is stored under a name that includes the number of inherited service secrets. So inheriting a secret from
     // an earlier root key restarts the scan at block 1, to find the transactions that only this secret decrypts.
     const prefix = `scanned${former?.secrets.length || ''}`
-    const starts = new Map<number, string[]>()
-    for (const sender of senders) {
-      const start = Number(store.counter(`${prefix}/${sender}`)) + 1
-      if (start <= height) starts.set(start, [...(starts.get(start) ?? []), sender])
-    }
+    const starts = groupBy(senders, (one) => Number(store.counter(`${prefix}/${one}`)) + 1)
     for (const [fromBlock, sender] of starts)
-      await this.#scanRange(prefix, sender, fromBlock, height)
+      if (fromBlock <= height) await this.#scanRange(prefix, sender, fromBlock, height)
     if (senders !== settings.content.senders) return this.#scanAll()
     const fingerprint = BigInt(`0x${marks.fingerprint}`)
     if (store.counter('fingerprint') !== fingerprint) store.setCounter('fingerprint', fingerprint)
@@ -351,10 +348,7 @@ export class Scanner {
       // Yield, so that receipts which the node has already pushed are stored first. Those transactions then need not be
       // fetched below.
       await this.#receipts.enter()
-      const unknown = page.items.filter(
-        ({ transactionHash: hash, blockNumber: block, transactionIndex: index }) =>
-          !store.knows({ hash, block, index }),
-      )
+      const unknown = page.items.filter((one) => !store.knows(positionOf(one)))
       while (unknown.length > 0)
         await Promise.all(
           unknown.splice(0, AT_ONCE).map(({ transactionHash }) => this.adopt(transactionHash)),

@@ -60,7 +60,7 @@ export type SignedBytes = Pick<
   'raw' | 'transaction' | 'validUntilMs' | 'taken' | 'result' | 'journal' | 'lastRound'
 >
 
-interface Requested {
+export interface Requested {
   readonly type: 'requested'
   readonly operation: NewOperation
   readonly actor: Actor

@@ -3,8 +3,7 @@
  * @module
  */
 import { recordOf } from '@bcos-ts/common/internal'
-import type { Terms } from '../api/types.ts'
-import type { Kind, Operation, Requests } from '../api/types.ts'
+import type { Kind, Requests, Terms } from '../api/types.ts'
 import type { ActionScope, Payload } from '../chain/action.ts'
 import { assertAuditorIsAccepted } from '../chain/money.ts'
 import type { KnownAsset } from '../chain/names.ts'
@@ -24,7 +23,7 @@ export interface Submission {
   readonly isReset?: true | undefined
   /** For a row of a payment list: the auditor with which the list was allowed. */
   readonly auditor?: string | undefined
-  readonly list?: Operation['terms']['list']
+  readonly list?: Terms['list']
   readonly upload?: { readonly file: string; readonly digest: string } | undefined
   readonly knownActors?: readonly Actor[] | undefined
 }

@@ -10,6 +10,7 @@ import type { Scope } from '../chain/action.ts'
 import { amountText } from '../chain/amounts.ts'
 import { assetIdOf, claimOfEntry, hiddenAssetsOf } from '../chain/asset-claims.ts'
 import type { Group } from '../chain/group.ts'
+import { tokensOf } from '../chain/money.ts'
 import type { KnownAsset } from '../chain/names.ts'
 import { createdAssets } from '../chain/new-assets.ts'
 import { problemOf, unlessOutage } from '../errors.ts'
@@ -49,8 +50,7 @@ export async function listAssets(scope: Scope): Promise<Page<Asset>> {
     const asset = await scope.names.asset(assetIdOf(created)).catch(unlessOutage)
     if (asset !== undefined) found.set(assetIdOf(asset), asset)
   }
-  const items: Asset[] = []
-  for (const asset of found.values()) items.push(await auditedAsset(scope.group, asset))
+  const items = await Array.fromAsync(found.values(), (asset) => auditedAsset(scope.group, asset))
   return { items, ...(lacks.gaps.length > 0 && lacks) }
 }
 
@@ -88,7 +88,7 @@ async function assetsOf(
     if (!(await isEmptyEntry(group, name)))
       assets.push(await names.hiddenAsset(name).catch(unlessOutage))
   for (const { token, standard } of items)
-    if (standard === 'erc20') assets.push(await names.token(token).catch(unlessOutage))
+    if (standard === 'erc20') assets.push(await names.asset(token).catch(unlessOutage))
   if (assets.includes(undefined)) {
     const { message, ...cause } = explain('brokenToken')
     gaps.push(message)
@@ -112,12 +112,7 @@ export async function amountsOf(
   asset: KnownAsset,
 ): Promise<Pick<Balance, 'amount' | 'locked'>> {
   if (!asset.isHidden)
-    return {
-      amount: amountText(
-        await group.read(asset.id, 'balanceOf(address)', 'uint256', account.address),
-        asset,
-      ),
-    }
+    return { amount: amountText(await tokensOf(group, asset.id, account.address), asset) }
   const viewingKey = await group.viewingKey(asset.id, account.address)
   const {
     available = 0n,

@@ -27,9 +27,7 @@ export async function planLink(
   const { asset, units } = await moneyOf(step, terms)
   if (!asset.isHidden || terms.endsInvoice === true) return undefined
   await assertStillDue(step)
-  const { keysOfChains } = group.references
-  const keys = keysOfChains.get(chain) ?? new ReaderKeys(group)
-  keysOfChains.set(chain, keys)
+  const keys = group.references.keysOfChains.getOrInsertComputed(chain, () => new ReaderKeys(group))
   const ownKey = await keys.present({ asset: asset.id, owner: `0x${account.address}` })
   const viewingKey = keys.owned.get(ownKey?.slice(2) ?? '')
   if (viewingKey === undefined) return undefined

@@ -1,3 +1,8 @@
+/**
+ * The operation `pay`. If it names an invoice in `invoiceNumber` and pays its whole amount, it is the repayment that ends this
+ * invoice.
+ * @module
+ */
 import { bytesToBigInt } from '@bcos-ts/common'
 import type { Actions, Plan, Step } from '../chain/action.ts'
 import { moneyText } from '../chain/amounts.ts'
@@ -8,11 +13,6 @@ import { payoutText, REASONS } from '../chain/transfer-texts.ts'
 import { refuse } from '../errors.ts'
 import { assertStillPayable, checkPayment } from '../invoices/check.ts'
 import { planRepayment } from '../invoices/endings.ts'
-/**
- * The operation `pay`. If it names an invoice in `invoiceNumber` and pays its whole amount, it is the repayment that ends this
- * invoice.
- * @module
- */
 import { tieText } from '../invoices/terms-text.ts'
 
 /**

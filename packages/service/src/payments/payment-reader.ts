@@ -25,6 +25,7 @@ import { amountText } from '../chain/amounts.ts'
 import { assetIdOf } from '../chain/asset-claims.ts'
 import type { Group } from '../chain/group.ts'
 import type { KnownAsset } from '../chain/names.ts'
+import { type Position, positionOf } from '../chain/position.ts'
 import { type KeyPlace, ReaderKeys } from '../chain/reader-keys.ts'
 import { isRedemption, NO_PARTY, ReferenceReader } from '../chain/references.ts'
 import { successionOf } from '../chain/successors.ts'
@@ -84,13 +85,7 @@ export function assetIdIn({ standard, token, asset = '' }: IndexedTransfer): str
 }
 
 export interface ScopeWithOperations extends Scope {
-  readonly store: {
-    committedAt(position: {
-      hash: string
-      block: number
-      index: number
-    }): StoredOperation | undefined
-  }
+  readonly store: { committedAt(position: Position): StoredOperation | undefined }
 }
 
 /** Decrypts the amounts and references of payments. It caches each key for ever, so create one instance for each request. */
@@ -235,8 +230,7 @@ export class PaymentReader {
 
   #shownReference(transfer: IndexedTransfer, { reference, problem }: Content) {
     if ((reference ?? problem) !== undefined) return { reference, referenceProblem: problem }
-    const { transactionHash: hash, blockNumber: block, transactionIndex: index } = transfer
-    const own = this.#store?.committedAt({ hash, block, index })
+    const own = this.#store?.committedAt(positionOf(transfer))
     return { reference: own?.terms.reference }
   }
 

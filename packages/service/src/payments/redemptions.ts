@@ -11,7 +11,7 @@ import type { Actions, Plan, Scope, Step } from '../chain/action.ts'
 import { moneyText } from '../chain/amounts.ts'
 import type { AssetRef } from '../chain/group-memory.ts'
 import type { Group } from '../chain/group.ts'
-import { assertTokens, checkMoney, fundedWallet, moneyOf } from '../chain/money.ts'
+import { assertTokens, checkMoney, fundedWallet, moneyOf, tokensOf } from '../chain/money.ts'
 import { createdAssets } from '../chain/new-assets.ts'
 import { NO_PARTY, withReference } from '../chain/references.ts'
 import { shippedAssetAt } from '../chain/shipped-assets.ts'
@@ -67,14 +67,14 @@ export async function supplyOf(group: Group, { id, isHidden }: AssetRef): Promis
   }
   const total = BigInt(await group.read(id, 'totalSupply()', 'uint256'))
   if ((await shippedAssetAt(group, id)) === undefined) return total
-  return total - BigInt(await group.read(id, 'balanceOf(address)', 'uint256', id))
+  return total - (await tokensOf(group, id, id))
 }
 
 /** Returns the addresses to which holders send this member's assets to redeem them. */
 export async function redemptionAddresses({ group, names }: Scope): Promise<readonly string[]> {
   const addresses = [`0x${ZERO_ADDRESS}`]
   for (const { id, isHidden } of await createdAssets(group)) {
-    const token = isHidden ? undefined : await names.token(id).catch(unlessOutage)
+    const token = isHidden ? undefined : await names.asset(id).catch(unlessOutage)
     if (token?.issuer.isOwn === true) addresses.push(id)
   }
   return addresses

@@ -9,7 +9,7 @@ import type { Group } from '../chain/group.ts'
 import { isAddress } from '../chain/parties.ts'
 import { successionOf } from '../chain/successors.ts'
 import { refuse } from '../errors.ts'
-import { MAIN } from '../store/keys.ts'
+import { MAIN } from '../host.ts'
 
 export interface StatedAccount {
   readonly name: string

@@ -4,6 +4,7 @@
  * @module
  */
 import { findSettlementAccount, readOffer, type StoredOffer } from '@bcos-ts/privacy/internal'
+import { offerAt } from '../chain/open-offers.ts'
 import { unlessRefused } from '../errors.ts'
 import { type Books, refuseUnreadable } from './holdings.ts'
 import { PastContract, unlessForgotten } from './past-state.ts'
@@ -31,16 +32,7 @@ export async function locksOf(
   const { offers: start = 0, openOffers = [] } = first ?? {}
   const ids = [...openOffers]
   for (let index = start; index < (last?.offers ?? 0); index++)
-    ids.push(
-      await group.read(
-        group.hidden.address,
-        'offerAt(string,address,uint256)',
-        'bytes32',
-        asset.id,
-        owner,
-        index,
-      ),
-    )
+    ids.push(await offerAt(group, asset.id, owner, index))
   const locks: Lock[] = []
   for (const id of ids.filter((one) => one.startsWith(owner))) {
     const stored = await readOffer(group.hidden, id)

@@ -43,8 +43,6 @@ import { hsmSigner, isMissingKey } from './hsm-signer.ts'
 import { newAccountKey, type NewKey } from './new-account-key.ts'
 import { parseSecret } from './settings.ts'
 
-export { MAIN }
-
 const SECRET_BYTES = 32
 const RECOVERED_VIEWING_KEY = /-viewing\.pem$/
 

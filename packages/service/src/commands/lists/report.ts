@@ -1,11 +1,11 @@
-import { groupBy } from '@bcos-ts/common/internal'
-import { EXIT_FAILURE, EXIT_OK, tableOf } from '@bcos-ts/shell/internal/client'
-import type { ListBatch, ListCheck, ListRow, ListTotal, RowStatus } from '../../api/list-types.ts'
-import { moneyText } from '../../chain/amounts.ts'
 /**
  * Prints the rows of a payment list for the user, before and after they are paid.
  * @module
  */
+import { groupBy } from '@bcos-ts/common/internal'
+import { EXIT_FAILURE, EXIT_OK, tableOf } from '@bcos-ts/shell/internal/client'
+import type { ListBatch, ListCheck, ListRow, ListTotal, RowStatus } from '../../api/list-types.ts'
+import { moneyText } from '../../chain/amounts.ts'
 import { concernsInvoice, rowTieText } from '../../invoices/terms-text.ts'
 import { SHOWN_MAX } from '../../lists/refusal.ts'
 import { counted, safe } from '../../text.ts'

@@ -1,3 +1,7 @@
+/**
+ * The fields that say how a file is read.
+ * @module
+ */
 import { withoutBidi } from '@bcos-ts/common/internal'
 import type { ListRequest } from '@bcos-ts/service/internal'
 import { useLayoutEffect, useRef } from 'preact/hooks'
@@ -10,10 +14,6 @@ import { cut } from '../chain-lists.tsx'
 import { EncodingMenu } from '../encoding-menu.tsx'
 import { Field } from '../layout.tsx'
 import { ROLES } from './causes.ts'
-/**
- * The fields that say how a file is read.
- * @module
- */
 import { ChoiceField, LIST_CHOICE } from './invoices.tsx'
 import { useListText } from './words.tsx'
 

@@ -1,3 +1,7 @@
+/**
+ * The rows and the totals of a list.
+ * @module
+ */
 import type { ListRow, ListTotal, RowStatus } from '@bcos-ts/service/internal'
 import type { ComponentChildren } from 'preact'
 import { useState } from 'preact/hooks'
@@ -9,10 +13,6 @@ import { useWords } from '../business/words.ts'
 import { Badge } from '../layout.tsx'
 import { TransactionLink } from '../references.tsx'
 import { Pager, Table } from '../table.tsx'
-/**
- * The rows and the totals of a list.
- * @module
- */
 import { hasInvoiceNote, InvoiceNote } from './invoices.tsx'
 import { RowCause, useListText } from './words.tsx'
 
