@@ -4,6 +4,9 @@
  */
 
 import type { Optional } from './optional.ts'
+import type { InvoiceChoices } from './payment-options.ts'
+
+export type { InvoiceChoices }
 
 /** The sums of the payments for an invoice, as its debtor knows them. */
 export interface InvoiceSums {
@@ -13,24 +16,26 @@ export interface InvoiceSums {
   readonly openAmount: string
 }
 
-/** Why an operation was refused because of an invoice. */
-export type InvoiceStopReason =
-  | 'reference'
-  | 'ended'
-  | 'overpaid'
-  | 'paidBefore'
-  | 'unconfirmed'
-  | 'confirmed'
-  | 'arrived'
-  | 'asset'
-  | 'ambiguous'
-  | 'own'
-  | 'repeated'
-  | 'similar'
+/** The values of {@link InvoiceStopReason}. */
+export const INVOICE_STOP_REASONS = [
+  'reference',
+  'ended',
+  'overpaid',
+  'paidBefore',
+  'unconfirmed',
+  'confirmed',
+  'arrived',
+  'asset',
+  'ambiguous',
+  'own',
+  'repeated',
+  'similar',
+] as const
 
-/** The options with which a payment overrides a refusal because of an invoice. */
-export type InvoiceChoices = Optional<{ keepsInvoiceOpen: boolean; allowsOverpayment: boolean }>
-/** One of these options, or the one of a repayment, a confirmation or a sale. */
+/** Why an operation was refused because of an invoice. */
+export type InvoiceStopReason = (typeof INVOICE_STOP_REASONS)[number]
+
+/** The option with which a payment, a repayment, a confirmation or a sale overrides a refusal because of an invoice. */
 export type InvoiceChoice = keyof InvoiceChoices | 'paysInFull'
 
 /**

@@ -6,6 +6,7 @@
 import type { Cause, Optional } from './basic-types.ts'
 import type { InvoiceChoices } from './invoice-types.ts'
 import type { BatchSummary, ListPlace } from './list-types.ts'
+import type { PaymentOptions } from './payment-options.ts'
 import type { TransferTerms } from './transfer-types.ts'
 
 /** An approval rule, which says which operations need a second person's approval. If `people` is empty, none does. */
@@ -57,6 +58,7 @@ export type InvoiceTie = Optional<InvoiceTerms> &
   }>
 
 export type PayTerms = CommonTerms &
+  PaymentOptions &
   SpendingTerms &
   InvoiceTie & { readonly to: string } & Optional<{ transfer: TransferTerms; list: ListPlace }>
 

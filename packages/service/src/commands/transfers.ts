@@ -4,8 +4,8 @@
  * @module
  */
 import { sleep } from '@bcos-ts/common/internal'
-import { EXIT_OK, UsageError } from '@bcos-ts/shell/internal/client'
-import type { Operation, Transfer } from '../api/types.ts'
+import { EXIT_FAILURE, EXIT_OK, UsageError } from '@bcos-ts/shell/internal/client'
+import type { Transfer } from '../api/types.ts'
 import { moneyText } from '../chain/amounts.ts'
 import { findGroup } from '../chain/group-names.ts'
 import { partyText } from '../chain/party-text.ts'
@@ -19,13 +19,12 @@ import {
   sayIssuers,
   show,
   showList,
-  signerOf,
   timeText,
 } from './member-context.ts'
 import { moneyOf, type TypedMoney } from './money.ts'
+import { paymentOf, type TypedPayment } from './pay.ts'
 import { type Conclusion, EXIT_UNFINISHED, perform } from './perform.ts'
 
-const EXIT_RETURNED = 1
 const POLL_SECONDS = 2
 const ID = /^0x[0-9a-f]{64}$/
 
@@ -34,14 +33,6 @@ interface TypedLink extends Omit<TypedMoney, 'amount'> {
   readonly limit: string
   readonly corrected?: boolean | undefined
   readonly issue?: string | undefined
-}
-
-interface TypedTransfer extends TypedMoney {
-  readonly to: string
-  readonly toGroup: string
-  readonly reference?: string | undefined
-  readonly keepInvoiceOpen?: boolean | undefined
-  readonly overpay?: boolean | undefined
 }
 
 /** Looks up the command's group, and the other group if this member is in it. */
@@ -164,24 +155,23 @@ function conclusionOf(transfer: Transfer): Conclusion {
   const { id, state } = transfer
   const text = `${transferText(transfer)}.`
   if (state !== 'waiting')
-    return { sentence: text, exitCode: state === 'delivered' ? EXIT_OK : EXIT_RETURNED, transfer }
+    return { sentence: text, exitCode: state === 'delivered' ? EXIT_OK : EXIT_FAILURE, transfer }
   const sentence = `${text} The transfer ends as delivered or returned, so do not pay it in another way. Its id is ${id}.`
   return { sentence, exitCode: EXIT_UNFINISHED, transfer }
 }
 
-export async function payAcross(context: MemberContext, given: TypedTransfer): Promise<number> {
+export async function payAcross(
+  context: MemberContext,
+  given: TypedPayment & { readonly toGroup: string },
+): Promise<number> {
   const { there } = await groupsOf(context, given.toGroup)
   const request = {
     to: partyName(given.to),
     toGroup: partyName(there?.name ?? given.toGroup),
-    ...(await moneyOf(context, given)),
-    reference: given.reference?.trim() || undefined,
-    ...signerOf(context),
-    ...(given.keepInvoiceOpen === true && { keepsInvoiceOpen: true }),
-    ...(given.overpay === true && { allowsOverpayment: true }),
+    ...(await paymentOf(context, given)),
   }
   return perform(context, ['transfer', request], async (step) => {
-    const { transaction = '' }: Operation = await step('transfer', request)
+    const { transaction = '' } = await step('transfer', request)
     return conclusionOf(await awaitEnd(context, transaction))
   })
 }
