@@ -85,6 +85,9 @@ it(
     expect((await bcosTs(['doctor', node.folder])).out).toContain('up to block 300')
     expect((await bcosTs(['verify', node.folder])).err).toContain('has imported yet')
     expect(await node.run(node.answersAsBefore)).toBe(301)
+    // The C++ node is the only sealer, so it can get the new block only from the binary log.
+    expect(readFileSync(node.at('conf/group.1.ini'), 'utf8')).toContain('binary_log=true')
+    expect(readdirSync(node.at('data/group1/BinaryLogs'))).toEqual(['301.binlog'])
     expect(await node.command('verify', '--execute')).toContain(
       'blocks 1 to 301 gives the stored state',
     )

@@ -6,6 +6,7 @@ import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { eventually, until } from '@bcos-ts/common/internal/testing'
 import { serviceInitOf } from '@bcos-ts/provision/internal/organisation'
+import { httpTransport } from '@bcos-ts/sdk'
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import { TestAlliance } from './alliance/fixture.ts'
 import { COMMAND } from './chain-kit.ts'
@@ -79,7 +80,7 @@ it('serves only its own commands after close-ports', async () => {
   await bank.do('token', 'create', 'alliance', 'shop', '--groups', '1,trade')
   expect(await bank.do('token', 'list', 'alliance')).toContain('1,2')
   expect((await fetch(`${url}/metrics`)).status).toBe(401)
-  expect(await bank.ask('getBlockNumber', 2)).toBeUndefined()
+  await expect(httpTransport({ url }).request('getBlockNumber', [2])).rejects.toThrow(/token/)
   expect(await bank.do('console', '--url', url, '-c', 'switch trade')).toContain('group 2')
   expect(await bank.do('index', 'status', '--url', url, '-g', 'trade')).toContain('group 2')
   expect((await bank.run('console', 'alliance', '-c', 'getBlockNumber')).err).toContain(
