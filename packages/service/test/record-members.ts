@@ -19,7 +19,8 @@ if (file === undefined)
   throw new Error('Name the file, such as test/fixtures/members-0.5.0.json.br.')
 
 const extensions = genesisKeysOf(extensionsOfNewGroup(extensionsOf({ hasHiddenSettlement: true })))
-const { members, folder, node, cipher } = await start({ extensions, accounts: {}, files: {} })
+const accounts = { bank: [], shop: [], mill: [], spy: [] }
+const { members, folder, node, cipher } = await start({ extensions, accounts, files: {} })
 const ofNode = join(members.initOf('shop').folder, 'node0')
 const keys = 'key_manager_ip=127.0.0.1\nkey_manager_port=0\ncipher_data_key=00'
 mkdirSync(ofNode)

@@ -76,7 +76,7 @@ export async function start({ extensions, accounts, files }: Stored) {
   })[0]!.create()
   await node.start()
   const running = { url: `http://127.0.0.1:${http.port}`, stop: () => node.stop() }
-  const members = membersAt(running, folder, ['bank', 'shop', 'mill', 'spy'], ['bank', 'mill'])
+  const members = membersAt(running, folder, Object.keys(accounts), ['bank', 'mill'])
   for (const [name, own] of Object.entries(accounts))
     for (const [key, account] of own) members.accounts.get(name)!.set(key, account)
   const cipher = await unlockWith('standard', utf8('123456'))
