@@ -227,6 +227,14 @@ export const LIST_REFUSALS = {
     'SERVICE_INVALID_REQUEST',
     'the cell {cell} of its {role} shows another number than it stores; round it with ROUND, or give it a plain number format with all its decimals',
   ],
+  negativeCell: [
+    'SERVICE_INVALID_REQUEST',
+    'the cell {cell} of its {role} is negative, whatever its format shows; a list only pays, so remove the row or correct the amount',
+  ],
+  scaledCell: [
+    'SERVICE_INVALID_REQUEST',
+    'the cell {cell} of its {role} has a format that changes its number, such as one for thousands or percent; give it the format General, and check the amount',
+  ],
   // A typed amount
   amountWithExponent: [
     'SERVICE_INVALID_REQUEST',

@@ -46,15 +46,18 @@ function textsOf({ value, dateSystem }: PlacedCell, code: string): [stored: stri
   return [stored, show(code.replaceAll(/(\[\$[^\]-]*)-[^\]]*/g, '$1'), value ?? '')]
 }
 
+/** Compares an amount with the digits that it shows. ROUND helps only if they differ by less than their last place. */
+function amountFault(stored: string, digits: string, isNumber: boolean): CellFault | undefined {
+  if (Number(stored) < 0 && /[1-9]/.test(digits)) return 'negativeCell'
+  const gap = Math.abs(Number(digits) - Number(stored))
+  if (isNumber ? gap === 0 : digits === digitsOf(stored)) return undefined
+  return gap < 10 ** -(digits.split('.')[1]?.length ?? 0) ? 'otherAmountShown' : 'scaledCell'
+}
+
 export function readCell(cell: PlacedCell): CellFacts {
   const { value, address, fault, style, richText = [] } = cell
   const [code, isNumber] = [style?.numFmt ?? 'General', typeof value === 'number']
   const [stored, shown] = textsOf(cell, code)
-  const sign = stored.startsWith('-') && /[-−–(]/.test(shown) ? '-' : ''
-  const showsValue = (): boolean =>
-    isNumber
-      ? Number(sign + digitsOf(shown)) === Number(stored)
-      : digitsOf(shown) === digitsOf(stored)
   const isUnclear = (): boolean => !isValidFormat(code) || (isNumber && LOCAL_FORMAT.test(code))
   /** Decides whether the shown text can be this part of a payment. Returns why not, or `undefined` if it can. */
   function faultAs(role: Column | 'invoice'): CellFault | undefined {
@@ -65,7 +68,7 @@ export function readCell(cell: PlacedCell): CellFacts {
     if (isNumber && isDateFormat(code) && ['amount', 'invoice'].includes(role)) return 'dateCell'
     if (isRounded(value)) return 'roundedCell'
     if (isUnclear()) return 'unclearFormat'
-    return role === 'amount' && !showsValue() ? 'otherAmountShown' : undefined
+    return role === 'amount' ? amountFault(stored, digitsOf(shown), isNumber) : undefined
   }
   return { address, shown, stored, isNumber, faultAs }
 }

@@ -307,4 +307,12 @@ export const LIST_TEXTS: CauseTexts<ListReason> = {
     'The cell {cell} shows another number than it stores. Round it with a formula, or choose a plain number format with all decimals.',
     '单元格 {cell} 显示的数字与保存的不同。请用公式舍入，或改用显示全部小数位的普通数字格式。',
   ],
+  negativeCell: [
+    'The cell {cell} is negative, whatever its format shows. Remove the row, or correct the amount.',
+    '无论格式如何显示，单元格 {cell} 的值都是负数。请删除该行，或更正金额。',
+  ],
+  scaledCell: [
+    'The format of the cell {cell} changes its number, as for thousands or percent. Choose the format General, and check the amount.',
+    '单元格 {cell} 的格式改变了数值，例如以千或百分比显示。请改为“常规”格式，并核对金额。',
+  ],
 }
