@@ -15,7 +15,7 @@ import { listReceivables, shownWithSums } from './invoices/lists.ts'
 import { listPrepayments } from './invoices/prepayments.ts'
 import { unlessIncomplete } from './lists/refusal.ts'
 import { listOffers } from './offers/offers.ts'
-import { isPartlyPaid } from './offers/received-parts.ts'
+import { partlyPaidTest } from './offers/received-parts.ts'
 import { shownRule } from './operations/approval.ts'
 import { payMany } from './operations/batch.ts'
 import { listMessages } from './operations/messages.ts'
@@ -106,7 +106,7 @@ const HANDLERS: Handlers = {
     listReceivables(
       context,
       { ...filter, before: before(cursor), limit },
-      (one) => filter.partlyPaid !== true || isPartlyPaid(context, one),
+      filter.partlyPaid === true ? partlyPaidTest(context) : () => true,
     ),
   getReceivable: async (context, { receivable }) =>
     shownWithSums(context, await claimOf(context.group, receivable)),

@@ -149,9 +149,11 @@ async function assertOwedInFull(
   { receivable, paysInFull }: TermsOf<'acceptOffer'>,
 ): Promise<void> {
   if (paysInFull === true) return
-  const parts = await partsReceivedFor(scope, await getReceivable(scope, receivable))
+  const { parts, unread } = await partsReceivedFor(scope, await getReceivable(scope, receivable))
   if (parts.length > 0)
     refuse('partlyPaidSale', { receivable, parts: parts.slice(0, 5).join(', ') })
+  if (unread.length > 0)
+    refuse('unreadPayments', { receivable, transactions: unread.slice(0, 5).join(', ') })
 }
 
 async function planOffer(step: Step<'makeOffer'>): Promise<Plan> {

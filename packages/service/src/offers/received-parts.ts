@@ -3,55 +3,103 @@
  * service does not sell that invoice (ADR 0059).
  * @module
  */
+import type { IndexedTransfer } from '@bcos-ts/protocol/internal/ports'
 import { everyItem } from '@bcos-ts/sdk'
 import { foldedName } from '@bcos-ts/sdk/internal/audit'
 import type { Receivable } from '../api/types.ts'
-import type { ScopeWithNotes } from '../chain/action.ts'
+import type { Scope } from '../chain/action.ts'
 import { moneyText } from '../chain/amounts.ts'
 import { matcherOf } from '../chain/number-index.ts'
 import { memberOf } from '../chain/parties.ts'
+import { unlessOutage } from '../errors.ts'
 import { addressesOf } from '../invoices/former-owners.ts'
 import { PaymentReader } from '../payments/payment-reader.ts'
 
-/** The plain payments with a reference that one member has made to this one, up to a block. */
-interface Received {
-  readonly block: number
-  readonly payments: readonly (readonly [reference: string, amount: string, asset: string])[]
+const SPAN_PAYMENTS = 200
+
+/** The plain payments of one member to this one in a range of blocks. */
+interface Span {
+  readonly referenced: (readonly [reference: string, amount: string, asset: string])[]
+  /** The transactions of those whose reference this member cannot read now. */
+  readonly unread: string[]
+  /** The block at which the next span begins. Its hash ties this span to one chain. */
+  next?: readonly [block: number, hash: string]
 }
 
-/** The journal keeps the result, so that each payment is read once. */
-async function receivedFrom(scope: ScopeWithNotes, debtor: string): Promise<Received['payments']> {
-  const { group, store } = scope
-  const name = `received/${debtor}`
-  const known: Received = JSON.parse(store.note(name) ?? '{"block":0,"payments":[]}')
-  const [from, to] = [await addressesOf(group, debtor), await group.parties.ownAddresses()]
-  const { indexedBlock: block } = await group.client.index.status()
-  if (from.length === 0 || block <= known.block) return known.payments
-  const filter = { from, to, fromBlock: known.block + 1, toBlock: block }
-  const transfers = await Array.fromAsync(everyItem(group.client.index.transfers, filter))
-  const added = (await new PaymentReader(scope).showAll(transfers)).flatMap((one) =>
-    one?.kind === 'payment' && one.reference
-      ? [[one.reference, one.amount ?? '', one.asset] as const]
-      : [],
-  )
-  const payments = [...known.payments, ...added]
-  store.setNote(name, JSON.stringify({ block, payments }))
-  return payments
+async function readSpan(scope: Scope, reader: PaymentReader, all: AsyncIterable<IndexedTransfer>) {
+  const span: Span = { referenced: [], unread: [] }
+  const transfers: IndexedTransfer[] = []
+  for await (const one of all) {
+    if (transfers.length >= SPAN_PAYMENTS && one.blockNumber !== transfers.at(-1)?.blockNumber) {
+      span.next = [one.blockNumber, await scope.group.client.getBlockHashByNumber(one.blockNumber)]
+      break
+    }
+    transfers.push(one)
+  }
+  for (const [at, one] of (await reader.showAll(transfers)).entries()) {
+    const transfer = transfers[at]!
+    if (one?.kind !== 'payment' || transfer.sender !== transfer.from) continue
+    const { reference, amount, asset, assetId = '' } = one
+    // A payment also shows no reference if the node lacks its transaction.
+    const hasNone = async () =>
+      (await reader.references.read(transfer, await scope.names.asset(assetId))).isProven
+    if (reference && amount) span.referenced.push([reference, amount, asset])
+    else if (reference || (await hasNone().catch(unlessOutage)) === undefined)
+      span.unread.push(one.transaction)
+  }
+  return span
 }
 
-/** Returns the amounts that this member has received from the debtor with a reference that names this invoice. */
+/** A part can be older than its invoice, so this yields all payments. The readings keep each full span that is wholly known. */
+async function* receivedFrom(scope: Scope, debtor: string): AsyncGenerator<Span> {
+  const { client, parties } = scope.group
+  const [from, to] = [await addressesOf(scope.group, debtor), await parties.ownAddresses()]
+  const [reader, height] = [new PaymentReader(scope), await client.getBlockNumber()]
+  for (let fromBlock = from.length > 0 ? 0 : undefined; fromBlock !== undefined;) {
+    const name = `received ${from.join()} ${to.join()} ${fromBlock}`
+    let span: Span = JSON.parse(reader.readings.find(fromBlock, name) ?? '{}')
+    const [block = Infinity, hash] = span.next ?? []
+    if (block > height || hash !== (await client.getBlockHashByNumber(block))) {
+      let hasGap = false
+      const query: typeof client.index.transfers = async (filter) => {
+        const page = await client.index.transfers(filter)
+        hasGap ||= page.gaps?.some(({ kind }) => kind === 'calls') === true
+        return page
+      }
+      const filter = { from, to, fromBlock, order: 'oldest', limit: SPAN_PAYMENTS + 1 } as const
+      span = await readSpan(scope, reader, everyItem(query, filter))
+      if (span.next && span.unread.length === 0 && !hasGap)
+        reader.readings.keep(fromBlock, name, JSON.stringify(span))
+    }
+    yield span
+    fromBlock = span.next?.[0]
+  }
+}
+
+/**
+ * Returns the amounts that the debtor has paid this member with a reference to this invoice, and the transactions that may
+ * have one. The invoices of one request can share `known`.
+ */
 export async function partsReceivedFor(
-  scope: ScopeWithNotes,
+  scope: Scope,
   { debtor, invoiceNumber, amount: owed = '' }: Receivable,
-): Promise<readonly string[]> {
-  if (invoiceNumber === undefined || debtor.isOwn) return []
+  known: Map<string, Promise<Span[]>> = new Map(),
+): Promise<Record<'parts' | 'unread', readonly string[]>> {
+  if (invoiceNumber === undefined || debtor.isOwn) return { parts: [], unread: [] }
   const matches = matcherOf(invoiceNumber, owed)
-  return (await receivedFrom(scope, foldedName(memberOf(debtor))))
-    .filter(([text, amount]) => matches({ text }, amount))
+  const spans = await known.getOrInsertComputed(foldedName(memberOf(debtor)), (name) =>
+    Array.fromAsync(receivedFrom(scope, name)),
+  )
+  const parts = spans
+    .flatMap(({ referenced }) => referenced.filter(([text, amount]) => matches({ text }, amount)))
     .map(([, amount, asset]) => moneyText(amount, asset))
+  return { parts, unread: spans.flatMap(({ unread }) => unread) }
 }
 
-/** The debtor knows its own payments for an invoice, and the owner those that it has received. */
-export const isPartlyPaid = async (scope: ScopeWithNotes, invoice: Receivable): Promise<boolean> =>
-  /[1-9]/.test(`${invoice.paidAmount}${invoice.mentionedAmount}`) ||
-  (await partsReceivedFor(scope, invoice)).length > 0
+/** Returns the test of one listing. The debtor knows its own payments, and the owner those that it has received or cannot rule out. */
+export function partlyPaidTest(scope: Scope): (invoice: Receivable) => Promise<boolean> {
+  const known = new Map<string, Promise<Span[]>>()
+  return async (invoice) =>
+    /[1-9]/.test(`${invoice.paidAmount}${invoice.mentionedAmount}`) ||
+    Object.values(await partsReceivedFor(scope, invoice, known)).flat().length > 0
+}

@@ -127,6 +127,10 @@ export const INVOICE_REFUSALS = {
     'SERVICE_REFUSED',
     'receivable {receivable} was not sold, because its debtor has paid {parts} with its number, which a buyer cannot see. Let the debtor pay the rest, or cancel the invoice and send one for the rest. If the debtor still owes all of it, add --in-full (paysInFull in the API)',
   ],
+  unreadPayments: [
+    'SERVICE_REFUSED',
+    'receivable {receivable} was not sold, because this member cannot read what its debtor has paid for with {transactions}. Ask the debtor. If it still owes all of this invoice, add --in-full (paysInFull in the API)',
+  ],
   noFittingOffer: [
     'SERVICE_REFUSED',
     'no open offer has this price for receivable {receivable}{offers}',

@@ -140,6 +140,10 @@ export const INVOICE_TEXTS: CauseTexts<InvoiceReason> = {
     'The debtor has paid {parts} for this invoice, which a buyer cannot see. Let it pay the rest, or cancel the invoice and send one for the rest.',
     '债务人已为这张发票支付 {parts}，而买方看不到这些款项。请让债务人付清余款，或作废这张发票并就余款另开一张。',
   ],
+  unreadPayments: [
+    'The debtor may have paid for this invoice with {transactions}, which cannot be read here. Ask the debtor whether it still owes all of it.',
+    '债务人可能已通过 {transactions} 为这张发票付款，但本成员无法读取这些付款。请向债务人确认是否仍欠全额。',
+  ],
   noFittingOffer: ['No open offer has this price any more.', '已没有该价格的有效要约。'],
   severalBuyers: [
     'Several offers have this price. Decline those that you do not want.',
