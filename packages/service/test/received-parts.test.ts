@@ -1,5 +1,5 @@
 // @module-tag system
-/** What the owner of an invoice knows of its debtor's payments, on the chain of `record-invoices.ts`. */
+/** What the owner of an invoice knows of its debtor's payments, on the chain of `stored-invoices.test.ts`. */
 import { brotliDecompressSync } from 'node:zlib'
 import { knownCiphers } from '@bcos-ts/shell/internal/secrets'
 import { expect, it, onTestFinished } from 'vitest'

@@ -1,5 +1,17 @@
 // @module-tag system
-/** The invoices that 0.5.0 has paid in parts, and its payments that wait for approval. `record-invoices.ts` has their history. */
+/**
+ * Release 0.5.0 has written the fixture. `buyer` owes `seller` these invoices, has prepaid 90 eur for INV-7009, and has a plain
+ * payment of 150 eur that waits. Every payment needs a second person.
+ *
+ * ```text
+ * receivable   amount              state                 paid   awaits approval
+ * 1 INV-7001   1000 cny (hidden)   confirmed              400    250
+ * 2 INV-7002   2000 eur            confirmed              500
+ * 3 INV-7003   3000 eur            unconfirmed            600    350
+ * 4 INV-7004   4000 eur            sold to `bank`, then   700   3300
+ * 5 INV-7005   5000 eur            confirmed                    5000
+ * ```
+ */
 import { memberPath } from '@bcos-ts/shell/internal'
 import { knownCiphers } from '@bcos-ts/shell/internal/secrets'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
