@@ -6,24 +6,27 @@
 import type { Explanation } from '../refusals/reasons.ts'
 import type { Cause, Optional, Problem } from './basic-types.ts'
 import type { InvoiceStop } from './invoice-types.ts'
+import type { RowOptions } from './payment-options.ts'
 
 /**
  * The options for reading an uploaded file of payments, and for choosing the payment list that it belongs to. `name` is
  * the file's name.
  */
-export interface ListRequest extends Optional<{
-  account: string
-  asset: string
-  batch: string
-  continue: string
-  columns: string
-  skipLines: string
-  sheet: string
-  encoding: string
-  decimalMark: '.' | ','
-  keepsInvoiceOpen: boolean
-  repeatsRows: boolean
-}> {
+export interface ListRequest
+  extends
+    RowOptions,
+    Optional<{
+      account: string
+      asset: string
+      batch: string
+      continue: string
+      columns: string
+      skipLines: string
+      sheet: string
+      encoding: string
+      decimalMark: '.' | ','
+      repeatsRows: boolean
+    }> {
   readonly name: string
 }
 
@@ -41,23 +44,25 @@ export type RowStatus =
  * One row of a payment list. If `receivable` is set, the row repays the invoice with that receivable number to its
  * present owner.
  */
-export interface ListRow extends Optional<{
-  reference: string
-  serial: string
-  receivable: number
-  invoiceNumber: string
-  owner: string
-  /**
-   * Whether this row of the payment list is an instalment: it pays part of the invoice `invoiceNumber` to the invoice's
-   * `owner`.
-   */
-  isInstalment: boolean
-  keepsInvoiceOpen: boolean
-  time: string
-  transaction: string
-  isReferencePrivate: boolean
-  problem: Problem
-}> {
+export interface ListRow
+  extends
+    RowOptions,
+    Optional<{
+      reference: string
+      serial: string
+      receivable: number
+      invoiceNumber: string
+      owner: string
+      /**
+       * Whether this row of the payment list is an instalment: it pays part of the invoice `invoiceNumber` to the invoice's
+       * `owner`.
+       */
+      isInstalment: boolean
+      time: string
+      transaction: string
+      isReferencePrivate: boolean
+      problem: Problem
+    }> {
   readonly line: number
   readonly to: string
   readonly amount: string
@@ -168,18 +173,22 @@ export interface ListLayout {
   readonly hasDates: boolean
 }
 
+/** The values of {@link BatchState}. */
+export const BATCH_STATES = [
+  'awaitingApproval',
+  'running',
+  'finished',
+  'declined',
+  'cancelled',
+  'replaced',
+  'stopped',
+] as const
+
 /**
  * The state of a batch, which is a stored order to pay a payment list. Even after the batch was declined, cancelled,
  * replaced or stopped, payments that have begun can still finish.
  */
-export type BatchState =
-  | 'awaitingApproval'
-  | 'running'
-  | 'finished'
-  | 'declined'
-  | 'cancelled'
-  | 'replaced'
-  | 'stopped'
+export type BatchState = (typeof BATCH_STATES)[number]
 
 /** What the second person sees of a payment list when asked to approve its payment. */
 export interface BatchSummary {

@@ -14,10 +14,10 @@ import {
   flag,
   Cause,
   GAPS,
-  INVOICE_CHOICES,
   invoiceNumber,
   list,
   named,
+  NAMED,
   NEW_NAME,
   NEW_NAME_RULE,
   newName,
@@ -35,7 +35,9 @@ import {
 import { INVOICE_BODIES, Offer, PaidInvoice, Receivable } from './invoice-schemas.ts'
 import { BatchSummary, ListPlace } from './list-schemas.ts'
 import { Party } from './party-schema.ts'
+import { REQUEST_OPTIONS, TERMS_OPTIONS } from './payment-options.ts'
 import { Transfer, TRANSFER_BODIES, TransferPart, TransferTerms } from './transfer-schemas.ts'
+import { MESSAGE_KINDS, STATES } from './types.ts'
 import type * as Api from './types.ts'
 
 const PAYMENT = {
@@ -48,7 +50,7 @@ const PAYMENT = {
       'The invoice of the receiver that the payment is for. The whole amount of a confirmed one goes to its present owner, and ends it.',
     )
     .optional(),
-  ...INVOICE_CHOICES,
+  ...REQUEST_OPTIONS,
 }
 
 export const KEY_PATTERN: RegExp = /^[!-~]{1,255}$/
@@ -227,8 +229,7 @@ export const Terms: z.ZodType<Api.Terms> = named(
       owedAsset: z.string(),
       creditor: z.string().describe('The member whose invoice a payment names.'),
       endsInvoice: z.boolean().describe('The payment is the repayment of that invoice.'),
-      allowsOverpayment: z.boolean(),
-      keepsInvoiceOpen: z.boolean(),
+      ...TERMS_OPTIONS,
       keptInvoices: list(z.int32()).describe(
         'The receivables that a payment names, and does not end.',
       ),
@@ -367,15 +368,7 @@ export const Operation: z.ZodType<Api.Operation> = named(
       .describe(
         'committed: its transaction is in a block, and state says whether it has succeeded. never: no block will have it. unknown: it may still take effect.',
       ),
-    state: z.enum([
-      'awaitingApproval',
-      'preparing',
-      'sent',
-      'succeeded',
-      'failed',
-      'refused',
-      'declined',
-    ]),
+    state: z.enum(STATES),
     text: z.string().describe('What it does, in one sentence.'),
     terms: Terms,
     requestedBy: z.string(),
@@ -411,15 +404,7 @@ export const Message: z.ZodType<Api.Message> = named(
   'News for the member. It has the one member that belongs to its kind.',
   z.object({
     id: z.string().describe('The same in each delivery.'),
-    kind: z.enum([
-      'receipt',
-      'payment',
-      'redemption',
-      'offer',
-      'document',
-      'receivable',
-      'transfer',
-    ]),
+    kind: z.enum(MESSAGE_KINDS),
     text: z.string(),
     operation: Operation.optional(),
     payment: Payment.optional(),
@@ -440,9 +425,9 @@ export const EvidenceFile: z.ZodType<Api.EvidenceFile> = named(
   }),
 )
 
-export function pageOf<T>(name: string, item: z.ZodType<T>): z.ZodType<Api.Page<T>> {
+export function pageOf<T>(item: z.ZodType<T>): z.ZodType<Api.Page<T>> {
   return named(
-    `${name}Page`,
+    `${NAMED.get(item)?.id}Page`,
     'Part of a list.',
     z.object({
       items: list(item),

@@ -10,7 +10,6 @@ import {
   Cause,
   GAPS,
   hash,
-  INVOICE_CHOICES,
   list,
   named,
   party,
@@ -19,6 +18,7 @@ import {
   time,
 } from './fields.ts'
 import { Party } from './party-schema.ts'
+import { REQUEST_OPTIONS } from './payment-options.ts'
 import type * as Api from './transfer-types.ts'
 
 const toGroup = text('The name or the number of the other group.')
@@ -129,7 +129,7 @@ export const TRANSFER_BODIES: {
       amount,
       asset,
       ...BY_ACCOUNT,
-      ...INVOICE_CHOICES,
+      ...REQUEST_OPTIONS,
     }),
   ),
   endTransfer: named(
