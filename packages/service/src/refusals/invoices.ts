@@ -51,6 +51,8 @@ export const INVOICE_REFUSALS = {
       'receivable {receivable} was not confirmed, because it asks for the rest of the partly paid receivable {other}, which is still open. End that first, with "bcos-ts invoice reject {other}" or by its owner. If you owe both, add --in-full (paysInFull in the API)',
     partlyPaidSale:
       'receivable {receivable} was not sold, because its debtor has paid {parts} with its number, which a buyer cannot see. Let the debtor pay the rest, or cancel the invoice and send one for the rest. If the debtor still owes all of it, add --in-full (paysInFull in the API)',
+    unreadPayments:
+      'receivable {receivable} was not sold, because this member cannot read what its debtor has paid for with {transactions}. Ask the debtor. If it still owes all of this invoice, add --in-full (paysInFull in the API)',
     noFittingOffer: 'no open offer has this price for receivable {receivable}{offers}',
     severalBuyers: 'name the buyer: {offers}',
     offerSettled: 'the offer is settled',

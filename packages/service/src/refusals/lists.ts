@@ -101,6 +101,10 @@ export const LIST_REFUSALS = {
       'the cell {cell} of its {role} has lost its digits after the 15th; give it the format Text, and type it again',
     otherAmountShown:
       'the cell {cell} of its {role} shows another number than it stores; round it with ROUND, or give it a plain number format with all its decimals',
+    negativeCell:
+      'the cell {cell} of its {role} is negative, whatever its format shows; a list only pays, so remove the row or correct the amount',
+    scaledCell:
+      'the cell {cell} of its {role} has a format that changes its number, such as one for thousands or percent; give it the format General, and check the amount',
     // A typed amount
     amountWithExponent:
       'the amount "{cell}" has an exponent, so digits may be lost; give its cell a number format with all digits',
