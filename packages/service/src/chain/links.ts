@@ -156,17 +156,31 @@ export async function openLinksOf(scope: Scope, asset: KnownAsset): Promise<Curr
 }
 
 /**
- * The id under which an issuer reports a transfer again after the other group has lost its delivery, because the link contract
- * keeps the first report. No transaction has a hash of this form.
+ * The id of the report that follows `count` earlier ones on a transfer. The link contract keeps each report, so one after a lost
+ * delivery needs another id. No transaction has a hash of that form.
  */
-export const correctionOf = (transfer: string): string => `0x${'0'.repeat(24)}${transfer.slice(26)}`
+export const reportIdOf = (transfer: string, count = 0): string =>
+  count === 0
+    ? transfer
+    : `0x${BigInt.asUintN(160, BigInt(transfer) + BigInt(count - 1))
+        .toString(16)
+        .padStart(64, '0')}`
 
-/** Returns the issuer's last report on a transfer. */
-export async function reportOf(group: Group, link: Link, transfer: string): Promise<Report> {
-  const first = await readReport(group, link, transfer)
-  if (first.state !== 'delivered') return first
-  const second = await readReport(group, link, correctionOf(transfer))
-  return second.state === 'waiting' ? first : second
+export const isCorrection = (id: string): boolean => id === reportIdOf(id, 1)
+
+/** Returns the issuer's last report on a transfer, and the number of its reports. */
+export async function reportOf(
+  group: Group,
+  link: Link,
+  transfer: string,
+): Promise<Report & { readonly count: number }> {
+  let last: Report | undefined
+  for (let count = 0; ; count++) {
+    const next = await readReport(group, link, reportIdOf(transfer, count))
+    if (next.state === 'waiting') return { ...(last ?? next), count }
+    if (next.state === 'returned') return { ...next, count: count + 1 }
+    last = next
+  }
 }
 
 export async function readReport(group: Group, link: Link, transfer: string): Promise<Report> {

@@ -191,7 +191,7 @@ export class Clearing {
   /**
    * Prepares a transfer between groups to be ended by hand by the issuer's people, and returns the idempotency key of their
    * request. That is the key of the service's own refund, so that only one of the two takes effect, or for a lost delivery the
-   * key of the one decision on it. Throws `SERVICE_REFUSED` if the service can end it itself, or if the transaction `deliveredBy` cannot be the payment to its receiver.
+   * key of the one decision on that loss. Throws `SERVICE_REFUSED` if the service can end it itself, or if the transaction `deliveredBy` cannot be the payment to its receiver.
    */
   async handOver(
     group: number,
@@ -199,28 +199,30 @@ export class Clearing {
     deliveredBy: string | undefined,
   ): Promise<string> {
     const here = await this.#parts.contextOf(group)
-    const begun = [decisionKey(transfer), returnKey(transfer)].find((key) =>
-      mayTakeEffect(here.store.get(here.operations.idOf(key))),
-    )
-    if (begun !== undefined) return begun
     const { link, part } = await findPart(here, transfer)
     if (!link.asset.issuer.isOwn || part.role !== 'order')
       refuse('forOperator', {
         message: 'only its issuer ends a transfer, in the group of its payer',
       })
+    const { count, payment } = await reportOf(here.group, link, transfer)
+    const [next, last] = [decisionKey(transfer, count), decisionKey(transfer, count - 1)]
+    const begun = [next, last, returnKey(transfer)].filter((key) =>
+      mayTakeEffect(here.store.get(here.operations.idOf(key))),
+    )
+    // Only the decision on an earlier loss leaves room for another one.
+    if (begun.some((key) => key !== last)) return begun[0]!
     const watched = this.#watch(group)
     this.wake()
     await this.#readGroup(group, watched)
     const { clearing } = watched.links.get(link.address) ?? {}
-    const { state } = await reportOf(here.group, link, transfer)
-    if (state === 'waiting') {
+    if (count === 0) {
       await clearing?.handOver(transfer, deliveredBy)
       return returnKey(transfer)
     }
     // By making a later link, the issuer has declared the transfers of this one corrected.
     const isLatest = clearing && latestOf(linksIn(watched)).includes(clearing.link)
-    if (isLatest && (await clearing.canEndAgain(transfer))) return decisionKey(transfer)
-    return refuse('forOperator', { message: 'the transfer has ended' })
+    if (isLatest && (await clearing.canEndAgain(payment))) return next
+    return begun[0] ?? refuse('forOperator', { message: 'the transfer has ended' })
   }
 
   #poll(): void {

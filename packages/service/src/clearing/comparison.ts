@@ -7,7 +7,7 @@
  */
 import { everyItem } from '@bcos-ts/sdk'
 import type { Group } from '../chain/group.ts'
-import { correctionOf, type Link, reportOf, TRANSFER_ENDED } from '../chain/links.ts'
+import { isCorrection, type Link, reportOf, TRANSFER_ENDED } from '../chain/links.ts'
 import { positionOf } from '../chain/position.ts'
 import type { GroupContext } from '../group-context.ts'
 import { LINK_ACCOUNT } from '../host.ts'
@@ -91,19 +91,20 @@ async function* namedDeliveries(
     const hasEnded =
       succeeded(there, deliveryKey(here.group.number, transfer)) !== undefined ||
       succeeded(here, returnKey(transfer))?.kind === 'pay'
-    if (transfer === correctionOf(transfer)) continue
-    if (hasEnded && !succeeded(here, decisionKey(transfer))) continue
+    if (isCorrection(transfer)) continue
+    if (hasEnded && !succeeded(here, decisionKey(transfer, 1))) continue
     const { state, payment: hash } = await reportOf(here.group, link, transfer)
     if (state === 'delivered') yield { transfer, lost: 'delivery', hash } as const
   }
 }
 
-/** Leaves out the lost deliveries whose transfer the issuer has reported again. */
+/** Replaces each lost delivery with that of its last report, which may be lost too. Leaves out the returned transfers. */
 async function uncorrected(group: Group, link: Link, all: readonly LostHalf[]) {
   const left: LostHalf[] = []
-  for (const one of all)
-    if (one.lost === 'order' || (await reportOf(group, link, one.transfer)).payment === one.hash)
-      left.push(one)
+  for (const one of all) {
+    const report = one.lost === 'order' ? undefined : await reportOf(group, link, one.transfer)
+    if (report?.state !== 'returned') left.push({ ...one, hash: report?.payment ?? one.hash })
+  }
   return left
 }
 

@@ -16,6 +16,8 @@ import {
   readReport,
   type Report,
   reportCall,
+  reportIdOf,
+  reportOf,
   stateOf,
 } from '../chain/links.ts'
 import { actingFor } from '../chain/money.ts'
@@ -45,7 +47,7 @@ import {
 } from '../transfers/status.ts'
 import { type LostHalf, succeeded } from './comparison.ts'
 import { type NextStep, nextStep } from './decision.ts'
-import { inTurns, type OpenOrder, type OwedOrder, reportIdOf } from './open-order.ts'
+import { inTurns, type OpenOrder, type OwedOrder } from './open-order.ts'
 import type { LinkParts } from './parts.ts'
 
 /** The most transfers between groups that one call of `advance` works on. Those that pause after a failure do not count. */
@@ -143,10 +145,11 @@ export class LinkClearing {
   async compare(): Promise<readonly LostHalf[]> {
     const lost = await this.#parts.lostHalvesOf(this.#here, this.link)
     if (lost.length > 0 && this.isOpen) await this.#close()
-    for (const { transfer } of lost)
-      if (!this.#open.has(transfer) && succeeded(this.#here, decisionKey(transfer)))
-        for (const one of (await indexedPaymentsOf(this.#here, transfer)) ?? [])
-          this.#add(one, true)
+    for (const { transfer: id } of lost) {
+      const { count } = await reportOf(this.#here.group, this.link, id)
+      if (!this.#open.has(id) && succeeded(this.#here, decisionKey(id, count)))
+        for (const one of (await indexedPaymentsOf(this.#here, id)) ?? []) this.#add(one, count)
+    }
     return lost
   }
 
@@ -172,11 +175,11 @@ export class LinkClearing {
     store.setCounter(this.#cursor, toBlock)
   }
 
-  #add(order: IndexedTransfer, isLost?: true): void {
+  #add(order: IndexedTransfer, losses?: number): void {
     const { transactionHash: id, blockNumber: block, from: payer, time: timeMs } = order
     const key = `${this.#prefix}${padded(block)}${id}`
-    void this.#here.journal.write([[key, JSON.stringify({ id, block, payer, timeMs, isLost })]])
-    this.#open.set(id, { id, key, block, payer, timeMs, isLost })
+    void this.#here.journal.write([[key, JSON.stringify({ id, block, payer, timeMs, losses })]])
+    this.#open.set(id, { id, key, block, payer, timeMs, losses })
   }
 
   /**
@@ -196,10 +199,10 @@ export class LinkClearing {
     })
   }
 
-  /** Whether the other group has lost the delivery of this transfer, and the service can end the transfer again. */
-  async canEndAgain(id: string): Promise<boolean> {
+  /** Whether the other group has lost this delivery, and the service can end its transfer again. */
+  async canEndAgain(hash: string): Promise<boolean> {
     const lost = await this.compare()
-    return this.#knowsKeys() && lost.some((one) => one.transfer === id && one.lost === 'delivery')
+    return this.#knowsKeys() && lost.some((one) => one.hash === hash && one.lost === 'delivery')
   }
 
   /**
@@ -331,7 +334,8 @@ export class LinkClearing {
    */
   async #isUnreported(order: OpenOrder): Promise<boolean> {
     if (order.isUnreported === true) return true
-    const { state } = await readReport(this.#here.group, this.link, reportIdOf(order))
+    const id = reportIdOf(order.id, order.losses)
+    const { state } = await readReport(this.#here.group, this.link, id)
     if (state === 'waiting') order.isUnreported = true
     else this.#drop(order)
     return state === 'waiting'
@@ -355,8 +359,8 @@ export class LinkClearing {
     if (found === undefined) return this.#drop(order)
     if (next.is === 'askPeople')
       return this.#pause(order, `${next.why}. People decide it with "bcos-ts transfers end"`)
-    if (next.is === 'deliver')
-      return order.isLost ? this.#deliverAgain(found, round) : this.#deliver(found, round)
+    if (next.is === 'deliver' && order.losses) return this.#deliverAgain(found, round, order.losses)
+    if (next.is === 'deliver') return this.#deliver(found, round)
     if (next.is === 'return') return this.#return(found, next.reason, round)
     if (next.is === 'repeatEnding') return this.#repeatEnding(order, found)
     const id = this.#deliveryId(round, order.id)
@@ -405,8 +409,8 @@ export class LinkClearing {
    * Repeats a lost delivery with its first nonce, although the link is closed. To return the transfer, it cancels that nonce
    * instead, so that a copy of the lost transaction cannot pay the receiver too.
    */
-  async #deliverAgain(order: PartPayment, { there }: Round): Promise<void> {
-    const decision = succeeded(this.#here, decisionKey(order.part.id))
+  async #deliverAgain(order: PartPayment, { there }: Round, losses: number): Promise<void> {
+    const decision = succeeded(this.#here, decisionKey(order.part.id, losses))
     assert(decision !== undefined, 'a transfer is reopened only after a decision')
     const state = { isOpen: true, limit: BigInt(order.payment.smallestUnits ?? 0) }
     const delivery = await deliveryOf(this.#here, there, order, state)
@@ -471,7 +475,7 @@ export class LinkClearing {
     const { group } = this.#here
     const { address, account } = this.link
     const call = reportCall(
-      ended.map(([order, report]) => ({ ...report, id: reportIdOf(order), payer: order.payer })),
+      ended.map(([{ id, losses, payer }, end]) => ({ ...end, id: reportIdOf(id, losses), payer })),
     )
     const own = await group.inTurn(LINK_ACCOUNT, () => group.writer(LINK_ACCOUNT))
     const signer = await actingFor(group, own, account, OTHER_ACCOUNT)

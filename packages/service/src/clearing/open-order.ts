@@ -3,7 +3,6 @@
  * @module
  */
 import type { Backoff } from '@bcos-ts/common/internal'
-import { correctionOf } from '../chain/links.ts'
 
 /** A transfer between groups that has not ended, so that the issuer may still have to refund its amount. */
 export interface OwedOrder {
@@ -26,8 +25,8 @@ export interface OpenOrder {
    * which the service started.
    */
   readonly timeMs: number
-  /** Set if the other group has lost the first delivery, and the issuer's people have decided how the transfer ends again. */
-  readonly isLost?: true | undefined
+  /** How many reported deliveries the other group has lost. Set once the issuer's people have decided how the transfer ends again. */
+  readonly losses?: number | undefined
   /** The amount of the transfer in smallest units. It is set once the payer's payment has been read. */
   units?: bigint
   /** Set once this process has checked that the link contract has no report yet that this transfer was delivered or refunded. */
@@ -36,8 +35,6 @@ export interface OpenOrder {
   backoff?: Backoff
   dueMs?: number
 }
-
-export const reportIdOf = ({ id, isLost }: OpenOrder): string => (isLost ? correctionOf(id) : id)
 
 /**
  * Sorts the waiting transfers so that their payers take turns. A flood of transfers from one payer then delays no other

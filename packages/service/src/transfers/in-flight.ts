@@ -8,7 +8,7 @@ import type { Message, Transfer } from '../api/types.ts'
 import type { Scope } from '../chain/action.ts'
 import { assetIdOf } from '../chain/asset-claims.ts'
 import {
-  correctionOf,
+  isCorrection,
   type Link,
   linkAccountsOf,
   linksOf,
@@ -123,9 +123,9 @@ export async function* transferNews(
   }
 }
 
-/** Finds the order of a report. A second report has another id, so the order of a return is read from that payment. */
+/** Finds the order of a report. A later report has another id, so the order of a return is read from that payment. */
 async function reportedOrder(scope: TransferScope, contract: string, id: string) {
-  const link = id === correctionOf(id) ? await linkAt(scope, contract) : undefined
+  const link = isCorrection(id) ? await linkAt(scope, contract) : undefined
   if (link === undefined) return findPart(scope, id)
   const { payment } = await readReport(scope.group, link, id)
   const [indexed] = (await indexedPaymentsOf(scope, payment)) ?? []

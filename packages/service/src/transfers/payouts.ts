@@ -24,8 +24,9 @@ type PayoutTerms = TermsOf<'endTransfer'>
 export const deliveryKey = (group: number, transfer: string): string =>
   `delivery ${group} ${transfer}`
 export const returnKey = (transfer: string): string => `return ${transfer}`
-/** The key of the decision to deliver a lost delivery again, or to return the transfer. */
-export const decisionKey = (transfer: string): string => `decision ${transfer}`
+/** The key of the decision to deliver again or to return, after the delivery of this many reports was lost. */
+export const decisionKey = (transfer: string, losses: number): string =>
+  losses === 1 ? `decision ${transfer}` : `decision ${transfer} ${losses}`
 
 const amountOf = ({ payment }: PartPayment): string =>
   payment.amount ??
