@@ -10,7 +10,7 @@ import {
 import { ServiceClient } from '../src/internal.ts'
 import { GROUP as group, SECOND_GROUP as toGroup } from './members.ts'
 import { interruptedAfter } from './run-command.ts'
-import { LISTS, packed, PEOPLE, PREPAYMENT, start } from './stored-members.ts'
+import { CLEARED, LISTS, packed, PEOPLE, PREPAYMENT, start } from './stored-members.ts'
 import { write } from './support.ts'
 import { TwoGroups } from './transfer-support.ts'
 
@@ -49,6 +49,8 @@ const store = (name: keyof typeof LISTS, wait: number) =>
   shop.call('payList', { group, name, asset, content: btoa(LISTS[name]), wait }, { key: name })
 await store('paid', 60)
 await write(all.of.spy, 'pay', { ...PREPAYMENT, asset })
+const cleared = await write(all.of.spy, 'pay', { ...CLEARED, asset })
+await all.of.spy.call('clearPrepayment', { group, id: cleared.id }, { key: cleared.id })
 const rule = { group, people: ['ann', 'bo'], limits: [{ asset, amount: '100' }] }
 await all.of.shop.call('setApprovalRule', rule, { key: 'rule', knownActors: PEOPLE })
 await store('waiting', 0)

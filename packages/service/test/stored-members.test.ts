@@ -16,7 +16,7 @@ import { TwoGroups } from './transfer-support.ts'
 
 const asset = 'coin1'
 
-describe.each(['0.4.0', '0.5.0', 'journal-format-3'])(
+describe.each(['0.4.0', '0.5.0', 'journal-format-3', 'cleared-prepayment'])(
   'the members of %s',
   { concurrent: false },
   (release) => {
@@ -71,6 +71,8 @@ describe.each(['0.4.0', '0.5.0', 'journal-format-3'])(
     if (release !== '0.4.0') {
       it('know the invoice that they have paid in advance', async () => {
         await expect(write(all.of.spy, 'pay', { ...PREPAYMENT, asset })).rejects.toThrow('R-7')
+        const { items } = await all.of.spy.call('listPrepayments', { group })
+        expect(items.map(({ terms }) => terms.invoiceNumber)).toEqual(['R-7'])
       })
     }
 

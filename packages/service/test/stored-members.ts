@@ -41,6 +41,7 @@ export const LISTS = {
 } as const
 
 /** What `spy` has paid in advance for an invoice, from release 0.5.0 on. */
+export const CLEARED = { to: 'bank', amount: '2', invoiceNumber: 'R-8' } as const
 export const PREPAYMENT = { to: 'bank', amount: '3', invoiceNumber: 'R-7' } as const
 
 export const read = (file: string | URL): Stored =>

@@ -87,7 +87,10 @@ export class LinkClearing {
   static async open(parts: LinkParts, here: GroupContext, link: Link): Promise<LinkClearing> {
     const clearing = new LinkClearing(parts, here, link)
     for await (const [key, text] of here.journal.entries(below(clearing.#prefix))) {
-      const order: OpenOrder = { timeMs: here.group.nowMs(), ...JSON.parse(text), key }
+      // An older journal has `isLost` in place of the first loss.
+      const { isLost, ...stored } = JSON.parse(text)
+      const losses = isLost === true ? 1 : undefined
+      const order: OpenOrder = { timeMs: here.group.nowMs(), losses, ...stored, key }
       clearing.#open.set(order.id, order)
     }
     return clearing

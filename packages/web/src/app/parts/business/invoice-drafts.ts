@@ -41,6 +41,7 @@ const OVERRULED: Partial<
   priceAboveInvoice: () => ['insist_offer', { allowsOverpayment: true }],
   restOfOpenInvoice: () => ['insist_confirm', { paysInFull: true }],
   partlyPaidSale: () => ['insist_sale', { paysInFull: true }],
+  unreadPayments: () => ['insist_sale', { paysInFull: true }],
 }
 
 export const isWhole = (invoice: Pick<Terms, 'amount'>, { amount = '0' }: Terms): boolean =>
