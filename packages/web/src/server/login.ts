@@ -5,13 +5,30 @@ import { readCookie, setCookie } from './cookies.ts'
 import { type Exchange, readBody, sendJson } from './exchange.ts'
 import { answerInput, membersOf } from './input.ts'
 import { checkedPassword, type Identity, type PasswordFile } from './password-file.ts'
-import type { WebRole, WebUser } from './roles.ts'
+import type { rightsOf, WebRole, WebUser } from './roles.ts'
 import { isSameSecret, LoginRateLimit, Sessions } from './sessions.ts'
 
 const TOKEN_BYTES = 24
 const BODY_BYTES_MAX = 4096
 const TEXT_MAX = 1024
 const LINK: Identity = { name: '', salt: '' }
+
+/** Who has logged in, and what this console offers. */
+export interface SessionAnswer {
+  /** Empty for the link of the command; `null` when nobody has logged in. */
+  readonly user: string | null
+  readonly role: WebRole | null
+  /** Whether the console has a file with users. */
+  readonly hasPasswords: boolean
+  /** Where the company login starts, if there is one. */
+  readonly oidcUrl?: string | undefined
+  readonly canExamine: boolean
+  readonly hasAlliance: boolean
+  /** What the user may do with the service of the member; nothing if the console has none. */
+  readonly serviceRights: ReturnType<typeof rightsOf>
+  /** Whether the user gets the page of the setup. */
+  readonly isNew: boolean
+}
 
 export interface LoginInit {
   readonly clock: Clock

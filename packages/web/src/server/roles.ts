@@ -22,6 +22,17 @@ export const WEB_ROLES = [
  */
 export type WebRole = (typeof WEB_ROLES)[number]
 
+/** The order in which the pages list the roles. Of several roles of a company login, a person gets only the first. */
+export const WEAKEST_FIRST: readonly WebRole[] = [
+  'viewer',
+  'auditor',
+  'operator',
+  'developer',
+  'clerk',
+  'application',
+  'administrator',
+]
+
 /** Who has first known a password or token: the owner of the files, or a user of the console. A stored login can lack it. */
 export type SecretSource = 'owner' | 'user'
 

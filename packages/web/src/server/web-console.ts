@@ -24,7 +24,7 @@ import { serveCompiler, ServerCompiler, serveSources } from './compilers.ts'
 import { evidenceRoute } from './evidence.ts'
 import { type Exchange, sendJson } from './exchange.ts'
 import { History } from './history.ts'
-import { Login } from './login.ts'
+import { Login, type SessionAnswer } from './login.ts'
 import { nameRoutes } from './names.ts'
 import { type KeyBackups, keyRoutes } from './new-keys.ts'
 import { NodeProxy } from './node-proxy.ts'
@@ -383,7 +383,7 @@ function sessionRoute({ login, oidc, service, alliance, init: { examine, setup }
       hasAlliance: alliance !== undefined,
       serviceRights: caller.user && service.isOffered ? rightsOf(caller.user.role) : [],
       isNew: setup !== undefined && (await isSetupShown(caller, setup)),
-    })
+    } satisfies SessionAnswer)
 }
 
 /** Callers at the same time share one run. */

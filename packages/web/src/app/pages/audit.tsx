@@ -5,10 +5,11 @@ import {
   type Question,
   transactionFilter,
 } from '@bcos-ts/sdk/internal/audit'
+import { isUnknownMethod } from '../net/node-errors.ts'
 import { AuditForm, type AuditFields } from '../parts/audit-form.tsx'
 import { AuditorKey } from '../parts/auditor-key.tsx'
 import { EventList, TransactionList, TransferList } from '../parts/chain-lists.tsx'
-import { IndexNotice, isWithoutIndex } from '../parts/index-list.tsx'
+import { IndexNotice } from '../parts/index-list.tsx'
 import { Loading, PageTitle, Panel } from '../parts/layout.tsx'
 import type { PageProps } from '../shell/page-props.ts'
 import { useChain } from '../state/chain.ts'
@@ -110,7 +111,7 @@ function Answer({
     const query = withHiddenLimits(transfers, question, decimalsOf)
     return <TransferList key={query} {...{ filter, query }} />
   }, [owned?.length, transfers])
-  if (isWithoutIndex(error)) return null
+  if (isUnknownMethod(error)) return null
   return (
     <>
       {owned !== undefined && account === undefined && (

@@ -6,10 +6,11 @@ import { Table } from '../parts/table.tsx'
 import { outcomeOf, OutcomeText, useAction } from '../state/action.tsx'
 import { nodeName, useChain } from '../state/chain.ts'
 import { useClosedGroup } from '../state/closed-group.ts'
+import { loadProgress } from '../state/group-state.ts'
 import { useFormats, useText } from '../state/language.ts'
 import { OnlyFor } from '../state/role.tsx'
 import { linkTo } from '../state/route.ts'
-import { useAnswer, usePeriodic } from '../state/use-answer.ts'
+import { useRepeatedAnswer } from '../state/use-answer.ts'
 
 const REFRESH_MS = 3000
 
@@ -29,8 +30,7 @@ export function NodesPage() {
   const chain = useChain()
   const { client, nodes, height } = chain
   const ids = nodes.map(({ nodeId }) => nodeId)
-  const state = useAnswer(() => loadMembers(client, ids), [height, ids.length])
-  usePeriodic(async () => state.reload(), REFRESH_MS, [])
+  const state = useRepeatedAnswer(() => loadMembers(client, ids), [height, ids.length], REFRESH_MS)
   if (state.value === undefined) {
     return (
       <>
@@ -64,13 +64,12 @@ async function loadMembers(
   client: Client,
   connected: readonly string[],
 ): Promise<{ readonly members: readonly Member[]; readonly leader: string | undefined }> {
-  const [sealers, observers, sync, answer] = await Promise.all([
+  const [sealers, observers, sync, progress] = await Promise.all([
     client.getSealerList(),
     client.getObserverList(),
     client.getSyncStatus(),
-    client.request('getConsensusProgress').catch(() => null),
+    loadProgress(client),
   ])
-  const progress = readProgress(answer)
   const heights = new Map([sync, ...sync.peers].map((peer) => [peer.nodeId, peer.blockNumber]))
   const ids = [...new Set([...sealers, ...observers, ...connected])]
   const members = ids.map((nodeId): Member => {
@@ -86,21 +85,6 @@ async function loadMembers(
     }
   })
   return { members, leader: progress.leader ?? undefined }
-}
-
-interface Progress {
-  readonly leader?: string | null
-  readonly sealers?: readonly {
-    readonly nodeId: string
-    readonly hasSigned: boolean
-    readonly hasCommitted: boolean
-    readonly view: number | null
-  }[]
-}
-
-/** Nodes of other implementations do not report it. */
-function readProgress(answer: unknown): Progress {
-  return typeof answer === 'object' && answer !== null ? answer : {}
 }
 
 function MemberTable({

@@ -1,7 +1,8 @@
+import { isUnknownMethod } from '../net/node-errors.ts'
 import { GroupTrouble } from '../parts/alliance-chain.tsx'
 import { BlockTable } from '../parts/block-table.tsx'
 import { Amount, TokenLink } from '../parts/chain-lists.tsx'
-import { IndexList, IndexNotice, isWithoutIndex } from '../parts/index-list.tsx'
+import { IndexList, IndexNotice } from '../parts/index-list.tsx'
 import { Loading, PageTitle, Panel } from '../parts/layout.tsx'
 import { NameForm } from '../parts/name-form.tsx'
 import { DecisionsPanel } from '../parts/overview/decisions.tsx'
@@ -94,7 +95,7 @@ function Recent() {
   const { client, groupId, nodes } = useChain()
   // The list of nodes is renewed every few seconds, however fast the blocks come.
   const { value: assets, error } = useAnswer(() => client.index.tokens({ limit: 1 }), [nodes])
-  if (isWithoutIndex(error)) return <LatestBlocks />
+  if (isUnknownMethod(error)) return <LatestBlocks />
   if (assets === undefined) return <Loading error={error} />
   if (assets.items.length > 0) {
     const link = <a href={linkTo(groupId, 'audit')}>{t('allPayments')}</a>

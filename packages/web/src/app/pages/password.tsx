@@ -22,7 +22,7 @@ export function PasswordPage() {
   return (
     <>
       <PageTitle title={t('changePassword')} />
-      <Panel title={t('passwordOf', { name: user ?? '' })}>
+      <Panel title={t('passwordOf', { name: user })}>
         <Form key={changes} class="stack" onSend={save}>
           <Field label={t('presentPassword')}>
             <input name="present" type="password" required autoComplete="current-password" />

@@ -1,10 +1,9 @@
-import { useState } from 'preact/hooks'
-import { askServer } from '../net/server.ts'
+import { callServer } from '../net/server.ts'
 import { Chart } from '../parts/chart.tsx'
 import { Loading, PageTitle, Panel } from '../parts/layout.tsx'
 import { useChain } from '../state/chain.ts'
 import { type TextName, useFormats, useText } from '../state/language.ts'
-import { useAnswer, usePeriodic } from '../state/use-answer.ts'
+import { useRepeatedAnswer } from '../state/use-answer.ts'
 
 const REFRESH_MS = 5000
 const MEGABYTE = 1_048_576
@@ -50,18 +49,13 @@ function ratesOf(time: Values, counter: Values): Values {
 export function PerformancePage() {
   const t = useText()
   const { groupId } = useChain()
-  const [history, setHistory] = useState<History>()
-  const answer = useAnswer(async () => {
-    const { body } = await askServer(`history?group=${groupId}`)
-    // oxlint-disable-next-line typescript/no-unsafe-type-assertion -- the server of this page answers
-    setHistory(body as History)
-  }, [groupId])
-  usePeriodic(async () => answer.reload(), REFRESH_MS, [groupId])
+  const load = () => callServer<History>(`history?group=${groupId}`)
+  const { value: history, error } = useRepeatedAnswer(load, [groupId], REFRESH_MS)
   return (
     <>
       <PageTitle title={t('performance')} />
       {history === undefined ? (
-        <Loading error={answer.error} />
+        <Loading error={error} />
       ) : (
         <div class="charts">
           {MEASURES.map((measure) => (

@@ -1,11 +1,13 @@
-import { useContext, useState } from 'preact/hooks'
+import { useContext } from 'preact/hooks'
 import type { Problem } from '../../server/problem.ts'
 import { askServer } from '../net/server.ts'
 import { Badge, Facts, Loading, PageTitle, Panel } from '../parts/layout.tsx'
 import { NodeLabel } from '../parts/references.tsx'
 import { useChain } from '../state/chain.ts'
+import { loadProgress, type Sealer } from '../state/group-state.ts'
 import { type TextName, useFormats, useText, WordingContext } from '../state/language.ts'
-import { useAnswer, usePeriodic } from '../state/use-answer.ts'
+import { useSession } from '../state/session.ts'
+import { useAnswer, useRepeatedAnswer } from '../state/use-answer.ts'
 import { FINDINGS_ZH, REASONS_ZH } from '../texts/findings.ts'
 
 const REFRESH_MS = 3000
@@ -13,7 +15,7 @@ const REFRESH_MS = 3000
 /** What is wrong, in the words of `bcos-ts why-stuck` and `bcos-ts doctor`. */
 export function ProblemsPage() {
   const t = useText()
-  const { canExamine } = useChain()
+  const { canExamine } = useSession()
   return (
     <>
       <PageTitle title={t('problems')} />
@@ -21,23 +23,6 @@ export function ProblemsPage() {
       {canExamine ? <FindingsPanel /> : <p class="empty">{t('noExamination')}</p>}
     </>
   )
-}
-
-interface Sealer {
-  readonly nodeId: string
-  readonly isConnected: boolean
-  readonly hasSigned: boolean
-  readonly hasCommitted: boolean
-  readonly asksForView: number | null
-}
-
-interface Progress {
-  readonly missing?: string
-  readonly stage?: string
-  readonly leader?: string | null
-  readonly quorum?: number | null
-  readonly pendingTransactions?: number
-  readonly sealers?: readonly Sealer[]
 }
 
 /** The text of each stage of PBFT, and whether it waits for a sealer. */
@@ -69,12 +54,7 @@ function NextBlockPanel() {
   const t = useText()
   const { number } = useFormats()
   const { client, height, nodes } = useChain()
-  const answer = useAnswer(async () => {
-    const found = await client.request('getConsensusProgress').catch(() => null)
-    const progress: Progress = typeof found === 'object' && found !== null ? found : {}
-    return progress
-  }, [height])
-  usePeriodic(async () => answer.reload(), REFRESH_MS, [])
+  const answer = useRepeatedAnswer(() => loadProgress(client), [height], REFRESH_MS)
   if (answer.value === undefined) return <Loading error={answer.error} />
   const {
     missing,
@@ -91,44 +71,31 @@ function NextBlockPanel() {
       {missing === undefined ? (
         <p class="empty">{t('noProgress')}</p>
       ) : (
-        <>
-          <Facts
-            facts={[
-              [
-                t('stage'),
-                <strong key="stage">
-                  {text === undefined ? missing : t(isIdle ? 'stageIdle' : text)}
-                </strong>,
-              ],
-              [t('awaitedVotes'), nodeList(sealers.filter((sealer) => isAwaited(sealer)))],
-              [
-                t('unconnectedSealers'),
-                nodeList(
-                  sealers.filter(({ nodeId }) => nodes.every((one) => one.nodeId !== nodeId)),
-                ),
-              ],
-              [t('leader'), leader && <NodeLabel nodeId={leader} />],
-              [t('neededVotes'), quorum && number(quorum)],
-              [t('pendingTransactions'), number(pendingTransactions)],
-            ]}
-          />
-        </>
+        <Facts
+          facts={[
+            [
+              t('stage'),
+              <strong key="stage">
+                {text === undefined ? missing : t(isIdle ? 'stageIdle' : text)}
+              </strong>,
+            ],
+            [t('awaitedVotes'), nodeList(sealers.filter((sealer) => isAwaited(sealer)))],
+            [
+              t('unconnectedSealers'),
+              nodeList(sealers.filter(({ nodeId }) => nodes.every((one) => one.nodeId !== nodeId))),
+            ],
+            [t('leader'), leader && <NodeLabel nodeId={leader} />],
+            [t('neededVotes'), quorum && number(quorum)],
+            [t('pendingTransactions'), number(pendingTransactions)],
+          ]}
+        />
       )}
     </Panel>
   )
 }
 
-type State = Problem['state']
-
-const STATES: Readonly<
-  Record<State, { readonly text: TextName; readonly tone: 'good' | 'bad' | 'warning' | 'plain' }>
-> = {
-  wrong: { text: 'wrong', tone: 'bad' },
-  warning: { text: 'warning', tone: 'warning' },
-  skipped: { text: 'skipped', tone: 'plain' },
-  ok: { text: 'ok', tone: 'good' },
-}
-const ORDER: readonly State[] = ['wrong', 'warning', 'skipped', 'ok']
+const TONES = { wrong: 'bad', warning: 'warning', skipped: 'plain', ok: 'good' } as const
+const ORDER: readonly Problem['state'][] = ['wrong', 'warning', 'skipped', 'ok']
 
 /** A text of a finding in Chinese if it has a known code, otherwise in English. */
 function FindingText({
@@ -149,17 +116,16 @@ function FindingText({
 
 function FindingsPanel() {
   const t = useText()
-  const [turn, setTurn] = useState(0)
   const answer = useAnswer(async () => {
     const { body } = await askServer('examine', {})
     // oxlint-disable-next-line typescript/no-unsafe-type-assertion -- the server of this page answers
     return Array.isArray(body) ? (body as readonly Problem[]) : []
-  }, [turn])
+  }, [])
   const findings = (answer.value ?? []).toSorted(
     (a, b) => ORDER.indexOf(a.state) - ORDER.indexOf(b.state),
   )
   const again = (
-    <button type="button" disabled={answer.isLoading} onClick={() => setTurn(turn + 1)}>
+    <button type="button" disabled={answer.isLoading} onClick={answer.reload}>
       {t('examineAgain')}
     </button>
   )
@@ -169,7 +135,7 @@ function FindingsPanel() {
       <ul class="findings">
         {findings.map((finding) => (
           <li key={`${finding.check} ${finding.detail}`}>
-            <Badge tone={STATES[finding.state].tone}>{t(STATES[finding.state].text)}</Badge>
+            <Badge tone={TONES[finding.state]}>{t(finding.state)}</Badge>
             <div>
               <strong>
                 <FindingText finding={finding} part="check" />

@@ -1,8 +1,9 @@
 import type { TokenStandard } from '@bcos-ts/protocol/internal/ports'
 import { HIDDEN_ADDRESS } from '../hidden/read-hidden.ts'
+import { isUnknownMethod } from '../net/node-errors.ts'
 import { UnlockBar, UnlockedPayments } from '../parts/auditor-key.tsx'
 import { Amount, BalanceList, TokenLink, TransferList } from '../parts/chain-lists.tsx'
-import { IndexList, IndexNotice, isWithoutIndex } from '../parts/index-list.tsx'
+import { IndexList, IndexNotice } from '../parts/index-list.tsx'
 import { Facts, Loading, PageTitle, Panel } from '../parts/layout.tsx'
 import { AddressLink, Copyable } from '../parts/references.tsx'
 import type { PageProps } from '../shell/page-props.ts'
@@ -91,7 +92,7 @@ function Token({ address }: { readonly address: string }) {
         <a href={auditLink(groupId, { contract: address })}>{t('filterInAudit')}</a>
       </PageTitle>
       <IndexNotice />
-      {!isWithoutIndex(error) && <Loading error={error} isQuiet />}
+      {!isUnknownMethod(error) && <Loading error={error} isQuiet />}
       <Panel>
         <Facts
           facts={[

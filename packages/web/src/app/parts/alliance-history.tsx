@@ -3,7 +3,7 @@ import { useContext, useState } from 'preact/hooks'
 import { alliance } from '../net/alliance.ts'
 import { useFormats, WordingContext } from '../state/language.ts'
 import { linkTo } from '../state/route.ts'
-import { useAnswer, usePeriodic } from '../state/use-answer.ts'
+import { useRepeatedAnswer } from '../state/use-answer.ts'
 import { HISTORY_ZH } from '../texts/alliance.ts'
 import { Loading, Panel } from './layout.tsx'
 import { Pager, Table } from './table.tsx'
@@ -18,8 +18,7 @@ export function HistoryPanel({ view }: { readonly view: AllianceView }) {
   const [page, setPage] = useState(0)
   const names = view.members.map(({ displayName }) => displayName).join()
   const inputs = [view.version, view.invitations.length, names]
-  const { value, error, reload } = useAnswer(() => alliance.history(), inputs)
-  usePeriodic(async () => reload(), REFRESH_MS, [])
+  const { value, error } = useRepeatedAnswer(() => alliance.history(), inputs, REFRESH_MS)
   const events = (value ?? []).toReversed()
   const sentence = (event: HistoryEvent): string =>
     language === 'zh'

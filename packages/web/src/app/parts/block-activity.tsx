@@ -7,7 +7,7 @@ import { type BlockSummary, loadBlocks } from '../state/blocks.ts'
 import { nodeName, useChain } from '../state/chain.ts'
 import { nodeColour } from '../state/colours.ts'
 import { useFormats, useText } from '../state/language.ts'
-import { useAnswer, usePeriodic } from '../state/use-answer.ts'
+import { useAnswer, useRepeatedAnswer } from '../state/use-answer.ts'
 import { Panel } from './layout.tsx'
 import { NodeLabel } from './references.tsx'
 
@@ -38,17 +38,14 @@ function Figures({ blocks }: { readonly blocks: readonly BlockSummary[] }) {
   const t = useText()
   const { number } = useFormats()
   const { client, height, nodes } = useChain()
-  const state = useAnswer(async () => {
-    const [count, pending, consensus] = await Promise.all([
+  const load = () =>
+    Promise.all([
       client.getTotalTransactionCount(),
       client.getPendingTxSize(),
       client.getConsensusStatus(),
     ])
-    return { count, pending, consensus }
-  }, [height])
   // Transactions can be pending without a new block.
-  usePeriodic(async () => state.reload(), REFRESH_MS, [])
-  const { count, pending, consensus } = state.value ?? {}
+  const [count, pending, consensus] = useRepeatedAnswer(load, [height], REFRESH_MS).value ?? []
   const leader = blocks[0]?.header.number === 0 ? undefined : blocks[0]?.leader
   return (
     <div class="figures">

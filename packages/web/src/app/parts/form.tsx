@@ -6,6 +6,8 @@ export interface FormValues {
   readonly text: (name: string) => string
   /** All fields with this name. */
   readonly texts: (name: string) => readonly string[]
+  /** All fields by their names, for a form that is passed on as it is. */
+  readonly fields: Readonly<Record<string, FormDataEntryValue>>
   /** The content of a chosen file. */
   readonly file: (name: string) => Promise<Uint8Array | undefined>
   readonly clear: () => void
@@ -45,5 +47,6 @@ function valuesOf(form: HTMLFormElement): FormValues {
       ? new Uint8Array(await value.arrayBuffer())
       : undefined
   }
-  return { text: (name) => texts(name)[0] ?? '', texts, file, clear: () => form.reset() }
+  const fields = Object.fromEntries(data)
+  return { text: (name) => texts(name)[0] ?? '', texts, fields, file, clear: () => form.reset() }
 }

@@ -1,8 +1,4 @@
-/**
- * A list of the index with its pages, its export, and what keeps it from being complete.
- * @module
- */
-import { isBcosError, systemTimers } from '@bcos-ts/common'
+import { systemTimers } from '@bcos-ts/common'
 import type { PageFilter } from '@bcos-ts/protocol/ports'
 import { whyOutdated } from '@bcos-ts/sdk/internal'
 import {
@@ -15,6 +11,11 @@ import {
 } from '@bcos-ts/sdk/internal/audit'
 import type { ComponentChildren } from 'preact'
 import { useEffect, useRef, useState } from 'preact/hooks'
+/**
+ * A list of the index with its pages, its export, and what keeps it from being complete.
+ * @module
+ */
+import { isUnknownMethod } from '../net/node-errors.ts'
 import { useTask } from '../state/action.tsx'
 import { useChain } from '../state/chain.ts'
 import { download } from '../state/download.ts'
@@ -22,7 +23,7 @@ import { useDecimalsReader } from '../state/hidden-assets.ts'
 import { type IndexPages, type Query, useIndexPages } from '../state/index-pages.ts'
 import { useText } from '../state/language.ts'
 import { ownersOf } from '../state/names.ts'
-import { useAnswer, usePeriodic, useRepeatedAnswer } from '../state/use-answer.ts'
+import { useRepeatedAnswer } from '../state/use-answer.ts'
 import { GapNotices } from './gap-notices.tsx'
 import { Loading, Panel } from './layout.tsx'
 import { type Column, Pager, Table } from './table.tsx'
@@ -32,8 +33,6 @@ const ROWS_MAX = 100
 const STATUS_MS = 2000
 /** A browser holds the whole file in memory. */
 const EXPORT_LINES_MAX = 500_000
-/** Errors of JSON-RPC from a node without an index. */
-const NO_INDEX: ReadonlySet<unknown> = new Set([-32_601, -100_010])
 
 /** Only the first items of a list, with a link to all of them. */
 export interface Preview {
@@ -66,7 +65,7 @@ export function IndexList<TFilter extends PageFilter, T>(props: ListProps<TFilte
 function PreviewList<TFilter extends PageFilter, T>(props: ListProps<TFilter, T> & Preview) {
   const { title, query, filter, columns, cells, size, empty, link } = props
   const { items, gaps, error, isSearching } = useIndexPages(query, filter, size)
-  if (isWithoutIndex(error)) return null
+  if (isUnknownMethod(error)) return null
   return (
     <Panel title={title} actions={link}>
       {/* Fees are no business, and a row says itself that its amount is hidden. */}
@@ -92,7 +91,7 @@ function PagedList<TFilter extends PageFilter, T>(props: ListProps<TFilter, T>) 
   const { items, gaps, error, isSearching, number, hasNext, move } = useIndexPages(query, filter)
   const hasItems = items !== undefined && items.length > 0
   const isEmpty = isSurelyEmpty({ items, gaps, number, error })
-  if (isWithoutIndex(error) || (isOptional && isEmpty)) return null
+  if (isUnknownMethod(error) || (isOptional && isEmpty)) return null
   return (
     <Panel
       title={title}
@@ -190,22 +189,22 @@ function ExportButton<TFilter extends PageFilter, T>(
   )
 }
 
-export const isWithoutIndex = (error: unknown): boolean =>
-  isBcosError(error, 'SDK_RPC_ERROR') && NO_INDEX.has(error.details['rpcCode'])
-
 /** Says when lists are missing or not complete. Every page with lists of the index has it once. */
 export function IndexNotice({ isAboutRows = false }: { readonly isAboutRows?: boolean }) {
   const t = useText()
   const { client, hasAlliance } = useChain()
-  const { value: status, error, reload } = useAnswer(() => client.index.status(), [client])
-  usePeriodic(async () => reload(), STATUS_MS, [])
+  const { value: status, error } = useRepeatedAnswer(
+    () => client.index.status(),
+    [client],
+    STATUS_MS,
+  )
   // Outside an alliance, the node can be a query server, which has no peers to compare with.
   const outdated = useRepeatedAnswer(
     async () => (hasAlliance ? whyOutdated(client, systemTimers) : undefined),
     [client],
     STATUS_MS,
   ).value
-  if (isWithoutIndex(error)) return <p class="notice warning">{t('noIndex')}</p>
+  if (isUnknownMethod(error)) return <p class="notice warning">{t('noIndex')}</p>
   if (status === undefined) return null
   const { indexedBlock: n, latestBlock: all, problem, rowsFrom } = status
   if (problem !== null) return <p class="notice bad">{t('indexStopped', { n, reason: problem })}</p>

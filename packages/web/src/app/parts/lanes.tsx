@@ -1,5 +1,5 @@
-import { isBcosError } from '@bcos-ts/common'
 import { useState } from 'preact/hooks'
+import { unlessRefused } from '../net/node-errors.ts'
 import { useChain } from '../state/chain.ts'
 import { type LaneBar, type LanePicture, pictureOf, readSegments } from '../state/lanes.ts'
 import { useFormats, useText } from '../state/language.ts'
@@ -17,13 +17,11 @@ export function LanesPanel({ number }: { readonly number: number }) {
   const { client } = useChain()
   const [lanes, setLanes] = useState(4)
   const answer = useAnswer(async () => {
-    try {
-      return readSegments(await client.request('getBlockLanes', `0x${number.toString(16)}`))
-    } catch (error) {
-      // Other implementations do not have this method.
-      if (isBcosError(error, 'SDK_RPC_ERROR')) return undefined
-      throw error
-    }
+    // Other implementations do not have this method.
+    const segments = await unlessRefused(
+      client.request('getBlockLanes', `0x${number.toString(16)}`),
+    )
+    return readSegments(segments)
   }, [number])
   if (answer.value === undefined) return null
   const picture = pictureOf(answer.value, lanes)

@@ -2,7 +2,7 @@ import { isBcosError, messageOf } from '@bcos-ts/common/internal'
 import type { ComponentChildren } from 'preact'
 import { useContext, useEffect } from 'preact/hooks'
 import { useText } from '../state/language.ts'
-import { RoleContext } from '../state/role.tsx'
+import { SessionContext } from '../state/session.ts'
 
 /** Heading of a page. It can receive the focus: see `CurrentPage`. */
 export function PageTitle({
@@ -82,7 +82,8 @@ export function Loading({
 }) {
   const t = useText()
   // Only operators can use the English details of a lost connection.
-  const isBrief = useContext(RoleContext) === 'clerk' && isBcosError(error, 'SDK_NO_CONNECTION')
+  const isBrief =
+    useContext(SessionContext)?.role === 'clerk' && isBcosError(error, 'SDK_NO_CONNECTION')
   if (error !== undefined) {
     return (
       <p class="notice bad" role="alert">

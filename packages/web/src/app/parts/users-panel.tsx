@@ -1,5 +1,6 @@
 import { useState } from 'preact/hooks'
-import { callServer, memberOf } from '../net/server.ts'
+import { WEAKEST_FIRST, type WebUser } from '../../server/roles.ts'
+import { callServer } from '../net/server.ts'
 import { useTask } from '../state/action.tsx'
 import { useText } from '../state/language.ts'
 import { useSession } from '../state/session.ts'
@@ -10,28 +11,13 @@ import { PasswordFields } from './password-fields.tsx'
 import { Table } from './table.tsx'
 import { TaskOutcome } from './task-outcome.tsx'
 
-const ROLES = [
-  'viewer',
-  'auditor',
-  'operator',
-  'developer',
-  'clerk',
-  'application',
-  'administrator',
-] as const
-
-interface User {
-  readonly name: string
-  readonly role: (typeof ROLES)[number]
-}
-
 /** Resolves with whether the server has made the change. */
 type Change = (request: object) => Promise<boolean>
 
 export function UsersPanel({ onChange }: { readonly onChange: () => void }) {
   const t = useText()
   const { hasPasswords } = useSession()
-  const users = useAnswer(() => callServer<readonly User[]>('users'), [])
+  const users = useAnswer(() => callServer<readonly WebUser[]>('users'), [])
   const task = useTask()
   /** The user whose password is set; empty for a new one. */
   const [edited, setEdited] = useState<string>()
@@ -98,7 +84,7 @@ function RoleDescriptions() {
     <>
       <p>{t('consoleRolesText')}</p>
       <ul>
-        {ROLES.map((role) => (
+        {WEAKEST_FIRST.map((role) => (
           <li key={role}>
             <strong>{t(`${role}User`)}</strong> {t(`${role}UserText`)}
           </li>
@@ -111,10 +97,10 @@ function RoleDescriptions() {
 /** The people who have logged in through the company's provider, which also gives them their roles. */
 function CompanyUsers() {
   const t = useText()
-  const { value: users } = useAnswer(async () => {
-    const hasProvider = memberOf(await callServer('session'), 'oidcUrl') !== ''
-    return hasProvider ? callServer<readonly User[]>('oidc/users') : undefined
-  }, [])
+  const { oidcUrl } = useSession()
+  const load = async () =>
+    oidcUrl === undefined ? undefined : callServer<readonly WebUser[]>('oidc/users')
+  const { value: users } = useAnswer(load, [])
   if (users === undefined) return null
   return (
     <>
@@ -152,7 +138,7 @@ function RoleOptions() {
   const t = useText()
   return (
     <>
-      {ROLES.map((role) => (
+      {WEAKEST_FIRST.map((role) => (
         <option key={role} value={role}>
           {t(`${role}User`)}
         </option>
@@ -162,7 +148,7 @@ function RoleOptions() {
 }
 
 function UserTable(props: {
-  readonly users: readonly User[]
+  readonly users: readonly WebUser[]
   readonly change: Change
   readonly onPassword: (name: string) => void
 }) {

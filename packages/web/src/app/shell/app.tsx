@@ -1,9 +1,8 @@
-import { recordOf } from '@bcos-ts/common/internal'
 import { useCallback, useEffect, useMemo, useState } from 'preact/hooks'
+import type { SessionAnswer } from '../../server/login.ts'
 import { askServer, callServer } from '../net/server.ts'
 import { Loading } from '../parts/layout.tsx'
 import { firstLanguage, type Language, translator, WordingContext } from '../state/language.ts'
-import { RoleContext, ROLES } from '../state/role.tsx'
 import { type Session, SessionContext } from '../state/session.ts'
 import { store } from '../state/storage.ts'
 import { Console } from './console.tsx'
@@ -16,14 +15,8 @@ const SESSION_MS = 5000
 
 type Stage =
   | { readonly type: 'starting'; readonly error?: unknown }
-  | { readonly type: 'login'; readonly hasPasswords: boolean; readonly isRefused: boolean }
-  | { readonly type: 'new'; readonly session: Session }
-  | {
-      readonly type: 'open'
-      readonly session: Session
-      readonly canExamine: boolean
-      readonly hasAlliance: boolean
-    }
+  | { readonly type: 'login'; readonly offer: SessionAnswer; readonly isRefused: boolean }
+  | { readonly type: 'new' | 'open'; readonly session: Session }
 
 /** Logs in, then shows the console. */
 export function App({ token }: { readonly token: string | undefined }) {
@@ -68,17 +61,8 @@ export function App({ token }: { readonly token: string | undefined }) {
       {stage.type === 'login' && <LoginPage {...stage} onOpen={() => open(false)} />}
       {'session' in stage && (
         <SessionContext.Provider value={stage.session}>
-          <RoleContext.Provider value={stage.session.role}>
-            {stage.type === 'new' && <SetupPage onEnd={() => open(false)} />}
-            {stage.type === 'open' && (
-              <Console
-                canExamine={stage.canExamine}
-                hasAlliance={stage.hasAlliance}
-                onLanguage={choose}
-                onLoggedOut={() => open(false)}
-              />
-            )}
-          </RoleContext.Provider>
+          {stage.type === 'new' && <SetupPage onEnd={() => open(false)} />}
+          {stage.type === 'open' && <Console onLanguage={choose} onLoggedOut={() => open(false)} />}
         </SessionContext.Provider>
       )}
     </WordingContext.Provider>
@@ -86,27 +70,8 @@ export function App({ token }: { readonly token: string | undefined }) {
 }
 
 async function stageOf(isRefused: boolean): Promise<Stage> {
-  const body = await callServer('session')
-  const { user, role, canExamine, hasAlliance, hasPasswords, isNew } = recordOf(body)
-  if (typeof user === 'string') {
-    const session = {
-      user,
-      role: ROLES.find((one) => one === role) ?? 'viewer',
-      hasPasswords: hasPasswords === true,
-      serviceRights: rightsIn(body),
-    }
-    if (isNew === true) return { type: 'new', session }
-    return {
-      type: 'open',
-      session,
-      canExamine: canExamine === true,
-      hasAlliance: hasAlliance === true,
-    }
-  }
-  return { type: 'login', hasPasswords: hasPasswords === true, isRefused }
-}
-
-function rightsIn(body: unknown): Session['serviceRights'] {
-  const { serviceRights } = recordOf(body)
-  return Array.isArray(serviceRights) ? serviceRights : []
+  const offer = await callServer<SessionAnswer>('session')
+  const { user, role, isNew } = offer
+  if (user === null || role === null) return { type: 'login', offer, isRefused }
+  return { type: isNew ? 'new' : 'open', session: { ...offer, user, role } }
 }

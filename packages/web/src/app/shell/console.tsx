@@ -1,17 +1,19 @@
 import { Client } from '@bcos-ts/sdk'
-import { useMemo, useRef, useState } from 'preact/hooks'
+import { useMemo, useState } from 'preact/hooks'
+import type { Names } from '../../server/names.ts'
 import { alliance } from '../net/alliance.ts'
 import { PageTransport } from '../net/page-transport.ts'
-import { askServer } from '../net/server.ts'
+import { askServer, callServer } from '../net/server.ts'
 import { Loading, PageTitle } from '../parts/layout.tsx'
 import { SignerDialog } from '../parts/signer-dialog.tsx'
 import { type Chain, ChainContext, type ChainFacts, loadFacts } from '../state/chain.ts'
 import { type Language, useText } from '../state/language.ts'
-import { firstGroup, loadNames } from '../state/names.ts'
+import { firstGroup } from '../state/names.ts'
 import { useRoute } from '../state/route.ts'
+import { useSession } from '../state/session.ts'
 import { SignerProvider } from '../state/signer.tsx'
 import { UnlockProvider } from '../state/unlock.tsx'
-import { type Answer, LiveContext, useAnswer, usePeriodic } from '../state/use-answer.ts'
+import { type Answer, LiveContext, usePeriodic, useRepeatedAnswer } from '../state/use-answer.ts'
 import { Header } from './header.tsx'
 import { CurrentPage, Navigation } from './navigation.tsx'
 
@@ -21,8 +23,6 @@ const FACTS_MS = 5000
 const ALLIANCE_MS = 3000
 
 interface ConsoleProps {
-  readonly canExamine: boolean
-  readonly hasAlliance: boolean
   readonly onLanguage: (language: Language) => void
   readonly onLoggedOut: () => void
 }
@@ -32,10 +32,8 @@ export function Console(props: ConsoleProps) {
   const { onLoggedOut } = props
   const [isLive, setLive] = useState(true)
   const client = useMemo(() => new Client({ transport: new PageTransport(onLoggedOut) }), [])
-  const facts = useAnswer(() => loadFacts(client), [])
-  usePeriodic(async () => facts.reload(), FACTS_MS, [])
-  const names = useAnswer(loadNames, [])
-  usePeriodic(async () => names.reload(), FACTS_MS, [])
+  const facts = useRepeatedAnswer(() => loadFacts(client), [], FACTS_MS)
+  const names = useRepeatedAnswer(() => callServer<Names>('names'), [], FACTS_MS)
   if (facts.value === undefined || names.value === undefined)
     return <Loading error={facts.error ?? names.error} />
   const naming = { names: names.value, reloadNames: names.reload }
@@ -64,7 +62,8 @@ interface FrameProps extends ConsoleProps, Pick<Chain, 'names' | 'reloadNames'> 
 
 /** The pages of one group with their surroundings. */
 function Frame(props: FrameProps) {
-  const { canExamine, hasAlliance, onLanguage, onLoggedOut, facts, isLive, setLive } = props
+  const { hasAlliance } = useSession()
+  const { onLanguage, onLoggedOut, facts, isLive, setLive } = props
   const t = useText()
   const { names, reloadNames } = props
   const route = useRoute()
@@ -75,18 +74,8 @@ function Frame(props: FrameProps) {
   const { height, error } = useHeight(client)
   const allianceView = useAgent(hasAlliance, () => alliance.view())
   const inbox = useAgent(hasAlliance, () => alliance.inbox())
-  const chain: Chain = {
-    ...facts,
-    client,
-    groupId,
-    height,
-    canExamine,
-    hasAlliance,
-    allianceView,
-    inbox,
-    names,
-    reloadNames,
-  }
+  const agent = { hasAlliance, allianceView, inbox }
+  const chain: Chain = { ...facts, ...agent, client, groupId, height, names, reloadNames }
   const logOut = async (): Promise<void> => {
     await askServer('logout', {})
     onLoggedOut()
@@ -116,15 +105,7 @@ function Frame(props: FrameProps) {
 
 /** Asks the agent regularly. */
 function useAgent<T>(hasAlliance: boolean, ask: () => Promise<T>): Answer<T | undefined> {
-  const answer = useAnswer(async () => (hasAlliance ? ask() : undefined), [])
-  const isLoading = useRef(true)
-  isLoading.current = answer.isLoading
-  // A new question drops the open one, so a slow agent would never be heard.
-  const refresh = async (): Promise<void> => {
-    if (hasAlliance && !isLoading.current) answer.reload()
-  }
-  usePeriodic(refresh, ALLIANCE_MS, [])
-  return answer
+  return useRepeatedAnswer(async () => (hasAlliance ? ask() : undefined), [], ALLIANCE_MS)
 }
 
 /** The address contains the page, so the link cannot use it. */

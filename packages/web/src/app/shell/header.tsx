@@ -5,10 +5,10 @@ import { isStopped } from '../state/group-state.ts'
 import { type Language, useFormats, useText, WordingContext } from '../state/language.ts'
 import { groupName } from '../state/names.ts'
 import { linkTo } from '../state/route.ts'
-import { SessionContext } from '../state/session.ts'
+import { useSession } from '../state/session.ts'
 import { useSigner } from '../state/signer.tsx'
 import { isText, readStored, store } from '../state/storage.ts'
-import { useAnswer, usePeriodic } from '../state/use-answer.ts'
+import { useRepeatedAnswer } from '../state/use-answer.ts'
 import { SearchField } from './search.tsx'
 
 /** Screen readers announce new blocks at most this often. */
@@ -28,7 +28,7 @@ export function Header(props: {
   const { groupId, groups, names } = useChain()
   const { account, lock } = useSigner()
   // The names of links and of company logins have these signs.
-  const hasOwnPassword = /^[^:(]+$/.test(useContext(SessionContext).user ?? '')
+  const hasOwnPassword = /^[^:(]+$/.test(useSession().user)
   return (
     <header class="top">
       <a class="brand" href={linkTo(groupId, '')} aria-label="bcos-ts">
@@ -84,7 +84,7 @@ export function Header(props: {
 /** Who is logged in, and for which organisation. */
 function UserMenu({ children }: { readonly children: ComponentChildren }) {
   const t = useText()
-  const { user } = useContext(SessionContext)
+  const { user } = useSession()
   const organisation = useChain().names.organisations.find(({ isSelf }) => isSelf)?.displayName
   return (
     <details class="menu">
@@ -110,11 +110,11 @@ function Height({ isNodeDown }: { readonly isNodeDown: boolean }) {
   const { number } = useFormats()
   const chain = useChain()
   const { client, groupId, height } = chain
-  const stop = useAnswer(
-    () => isStopped(chain).catch(() => false),
+  const stop = useRepeatedAnswer(
+    () => isStopped(chain),
     [client, chain.allianceView.value],
+    STATE_MS,
   )
-  usePeriodic(async () => stop.reload(), STATE_MS, [])
   const latest = useRef(height)
   latest.current = height
   const [announced, setAnnounced] = useState(height)

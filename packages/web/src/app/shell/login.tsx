@@ -1,9 +1,9 @@
 import { useEffect, useState } from 'preact/hooks'
-import { askServer, callServer, memberOf } from '../net/server.ts'
+import type { SessionAnswer } from '../../server/login.ts'
+import { askServer, memberOf } from '../net/server.ts'
 import { Form, type FormValues } from '../parts/form.tsx'
 import { Field } from '../parts/layout.tsx'
 import { type TextName, useText } from '../state/language.ts'
-import { useAnswer } from '../state/use-answer.ts'
 
 const OK = 200
 const REASONS: Readonly<Record<string, TextName>> = {
@@ -24,19 +24,19 @@ function failureInAddress(): TextName | undefined {
 
 /** Offers the company login, asks for a name and password, or explains the link. */
 export function LoginPage(props: {
-  readonly hasPasswords: boolean
+  readonly offer: SessionAnswer
   readonly isRefused: boolean
   readonly onOpen: () => void
 }) {
   const t = useText()
-  const { hasPasswords, isRefused, onOpen } = props
+  const { offer, isRefused, onOpen } = props
+  const { hasPasswords, oidcUrl } = offer
   const [reason, setReason] = useState<TextName | undefined>(
     isRefused ? 'loginOldLink' : failureInAddress(),
   )
   useEffect(() => {
     if (failureInAddress() !== undefined) history.replaceState(null, '', '#/')
   }, [])
-  const oidcUrl = memberOf(useAnswer(() => callServer('session'), []).value, 'oidcUrl')
   const submit = async ({ text }: FormValues): Promise<void> => {
     const credentials = { name: text('name'), password: text('password') }
     const { status, body } = await askServer('login', credentials)
@@ -51,7 +51,7 @@ export function LoginPage(props: {
           {t(reason)}
         </p>
       )}
-      {oidcUrl !== '' && (
+      {oidcUrl !== undefined && (
         <div class="stack">
           <button type="button" class="main" onClick={() => location.assign(oidcUrl)}>
             {t('oidcLogin')}

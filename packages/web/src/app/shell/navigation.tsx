@@ -1,5 +1,6 @@
 import type { ComponentType } from 'preact'
 import { useEffect, useRef, useState } from 'preact/hooks'
+import type { WebRole } from '../../server/roles.ts'
 import { AccountsPage } from '../pages/accounts.tsx'
 import { AddressPage } from '../pages/address.tsx'
 import { AuditPage } from '../pages/audit.tsx'
@@ -21,7 +22,7 @@ import { onDemand } from '../parts/on-demand.tsx'
 import { useChain } from '../state/chain.ts'
 import { useHasDocuments } from '../state/has-documents.ts'
 import { useText } from '../state/language.ts'
-import { type Role, useHasRole } from '../state/role.tsx'
+import { useHasRole } from '../state/role.tsx'
 import { linkTo, type Route } from '../state/route.ts'
 import { useApprovals, useHasRight } from '../state/service.ts'
 import { useSession } from '../state/session.ts'
@@ -46,29 +47,27 @@ interface Page {
   readonly needs?: 'alliance' | 'administrator' | 'operator' | 'read' | 'pay' | 'manage'
 }
 
-const businessPages = () => import('../pages/business-pages.ts')
-const listPages = () => import('../pages/list-pages.ts')
-const AlliancePage = onDemand(
-  async () => (await import('../pages/administration-pages.ts')).AlliancePage,
-)
-const BatchPage = onDemand(async () => (await listPages()).BatchPage)
-const DeskPage = onDemand(async () => (await businessPages()).DeskPage)
+/** The pages of a file whose code is loaded when the first of them is shown. */
+function pagesOf<TName extends string>(load: () => Promise<Record<TName, Page['view']>>) {
+  return (name: TName) => onDemand(async () => (await load())[name])
+}
+
+const administration = pagesOf(() => import('../pages/administration-pages.ts'))
+const business = pagesOf(() => import('../pages/business-pages.ts'))
+const lists = pagesOf(() => import('../pages/list-pages.ts'))
+const AlliancePage = administration('AlliancePage')
+const BatchPage = lists('BatchPage')
+const DeskPage = business('DeskPage')
 const HiddenPage = onDemand(async () => (await import('../pages/hidden.tsx')).HiddenPage)
-const ListPage = onDemand(async () => (await listPages()).ListPage)
+const ListPage = lists('ListPage')
+const PasswordPage = administration('PasswordPage')
+const PerformancePage = administration('PerformancePage')
 const ProblemsPage = onDemand(async () => (await import('../pages/problems.tsx')).ProblemsPage)
-const PerformancePage = onDemand(
-  async () => (await import('../pages/administration-pages.ts')).PerformancePage,
-)
-const PasswordPage = onDemand(
-  async () => (await import('../pages/administration-pages.ts')).PasswordPage,
-)
-const ReviewPage = onDemand(async () => (await businessPages()).ReviewPage)
-const RulesPage = onDemand(async () => (await businessPages()).RulesPage)
-const SettingsPage = onDemand(
-  async () => (await import('../pages/administration-pages.ts')).SettingsPage,
-)
-const StatementPage = onDemand(async () => (await businessPages()).StatementPage)
-const UpkeepPage = onDemand(async () => (await businessPages()).UpkeepPage)
+const ReviewPage = business('ReviewPage')
+const RulesPage = business('RulesPage')
+const SettingsPage = administration('SettingsPage')
+const StatementPage = business('StatementPage')
+const UpkeepPage = business('UpkeepPage')
 
 /** All pages by the word in their address. A new page needs only a line here. */
 const PAGES: Readonly<Record<string, Page>> = {
@@ -120,7 +119,7 @@ function pageOf(name: string): Page | undefined {
 }
 
 /** The short menus. The other roles have all pages, in sections. The first page that exists opens first. */
-const MENUS: Readonly<Partial<Record<Role, readonly string[]>>> = {
+const MENUS: Readonly<Partial<Record<WebRole, readonly string[]>>> = {
   clerk: ['desk', 'overview', 'documents', 'tokens', 'transactions'],
   application: ['desk', 'overview', 'tokens', 'transactions', 'contracts'],
   auditor: ['review', 'audit', 'tokens', 'documents', 'transactions', 'overview'],

@@ -1,12 +1,13 @@
 import { recordOf } from '@bcos-ts/common/internal'
 import type { ComponentChildren } from 'preact'
 import { useContext, useEffect, useState } from 'preact/hooks'
+import type { SetupState } from '../../server/setup.ts'
 import { askServer, memberOf } from '../net/server.ts'
 import { Form, type FormValues } from '../parts/form.tsx'
 import { InvitationText } from '../parts/invitations.tsx'
 import { Field, Loading } from '../parts/layout.tsx'
 import { useText, WordingContext } from '../state/language.ts'
-import { useAnswer, usePeriodic } from '../state/use-answer.ts'
+import { useRepeatedAnswer } from '../state/use-answer.ts'
 
 const OK = 200
 const REFRESH_MS = 1000
@@ -14,13 +15,12 @@ const REFRESH_MS = 1000
 /** The first page of a console without a node: creates an alliance, or joins one with an invitation. */
 export function SetupPage({ onEnd }: { readonly onEnd: () => void }) {
   const [refusal, setRefusal] = useState('')
-  const { value, error, reload } = useAnswer(() => askServer('setup'), [])
-  const body = value?.body
-  usePeriodic(async () => reload(), REFRESH_MS, [])
-  const stage = memberOf(body, 'stage')
-  const invitations = invitationsIn(body)
-  const problem = refusal || memberOf(body, 'problem')
-  const isDone = stage === 'member' && !hasSecrets(body) && problem === ''
+  const { value, error, reload } = useRepeatedAnswer(() => askServer('setup'), [], REFRESH_MS)
+  const state: Partial<SetupState> = recordOf(value?.body)
+  const { stage, phrase, digits, invitations = [], recovery } = state
+  const problem = refusal || (state.problem ?? '')
+  const hasSecrets = invitations.length > 0 || recovery !== undefined
+  const isDone = stage === 'member' && !hasSecrets && problem === ''
   const isOver = value !== undefined && (value.status !== OK || isDone)
   useEffect(() => {
     if (isOver) onEnd()
@@ -39,34 +39,27 @@ export function SetupPage({ onEnd }: { readonly onEnd: () => void }) {
           {problem}
         </p>
       )}
-      <Recovery state={body} />
+      <Recovery recovery={recovery} />
       {stage === 'new' && <SetupForms start={start} />}
-      {stage === 'working' && (
-        <Progress phrase={memberOf(body, 'phrase')} digits={memberOf(body, 'digits')} />
-      )}
+      {stage === 'working' && <Progress {...{ phrase, digits }} />}
       {stage === 'member' && !isDone && <Invitations {...{ invitations, onEnd }} />}
     </main>
   )
 }
 
-function hasSecrets(state: unknown): boolean {
-  return invitationsIn(state).length > 0 || recordOf(state)['recovery'] !== undefined
-}
-
-function Recovery({ state }: { readonly state: unknown }) {
+function Recovery({ recovery }: Pick<SetupState, 'recovery'>) {
   const t = useText()
-  const { recovery } = recordOf(state)
   if (recovery === undefined) return null
   return (
     <section class="notice warning stack" aria-label={t('recoveryPassphrase')}>
-      <p class="sentence">{t('keepRecoveryFile', { file: memberOf(recovery, 'file') })}</p>
-      <strong>{memberOf(recovery, 'passphrase')}</strong>
+      <p class="sentence">{t('keepRecoveryFile', { file: recovery.file })}</p>
+      <strong>{recovery.passphrase}</strong>
     </section>
   )
 }
 
 function Invitations(props: {
-  readonly invitations: ReturnType<typeof invitationsIn>
+  readonly invitations: NonNullable<SetupState['invitations']>
   readonly onEnd: () => void
 }) {
   const t = useText()
@@ -87,17 +80,7 @@ function Invitations(props: {
   )
 }
 
-function invitationsIn(
-  state: unknown,
-): readonly { readonly name: string; readonly text: string }[] {
-  const { invitations } = recordOf(state)
-  return (Array.isArray(invitations) ? invitations : []).map((one: unknown) => ({
-    name: memberOf(one, 'name'),
-    text: memberOf(one, 'text'),
-  }))
-}
-
-function Progress({ phrase, digits }: { readonly phrase: string; readonly digits: string }) {
+function Progress({ phrase = '', digits = '' }: Pick<SetupState, 'phrase' | 'digits'>) {
   const { t, language } = useContext(WordingContext)
   const [first, second] = language === 'zh' ? [digits, phrase] : [phrase, digits]
   return (
@@ -117,28 +100,9 @@ function Progress({ phrase, digits }: { readonly phrase: string; readonly digits
 
 function SetupForms({ start }: { readonly start: (request: object) => Promise<void> }) {
   const t = useText()
-  const create = ({ text }: FormValues): Promise<void> =>
-    start({
-      kind: 'create',
-      name: text('name'),
-      title: text('title'),
-      banks: text('banks'),
-      regulator: text('regulator'),
-      displayName: text('displayName'),
-      host: text('host'),
-      backupTo: text('backupTo'),
-      trustee: text('trustee'),
-      isGuomi: text('suite') === 'guomi',
-    })
-  const join = ({ text }: FormValues): Promise<void> =>
-    start({
-      kind: 'join',
-      invitation: text('invitation'),
-      displayName: text('displayName'),
-      host: text('host'),
-      backupTo: text('backupTo'),
-      trustee: text('trustee'),
-    })
+  const create = ({ fields: { suite, ...fields } }: FormValues): Promise<void> =>
+    start({ kind: 'create', ...fields, isGuomi: suite === 'guomi' })
+  const join = ({ fields }: FormValues): Promise<void> => start({ kind: 'join', ...fields })
   return (
     <>
       <SetupForm title={t('createAlliance')} button={t('create')} onSend={create}>

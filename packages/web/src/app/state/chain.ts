@@ -5,22 +5,16 @@ import { HEARTBEAT_ADDRESS } from '@bcos-ts/protocol/internal/ethereum'
 import type { Client, ClientVersion, NodeInfo } from '@bcos-ts/sdk/internal'
 import { createContext } from 'preact'
 import { useContext } from 'preact/hooks'
-import type { Names } from './names.ts'
+import type { Names } from '../../server/names.ts'
 import type { Answer } from './use-answer.ts'
 
 /** The chain behind the console, and the selected group. */
-export interface Chain {
+export interface Chain extends ChainFacts {
   /** Of the selected group. */
   readonly client: Client
   readonly groupId: number
-  readonly groups: readonly number[]
-  readonly suite: CryptoSuite
-  readonly version: ClientVersion
-  /** The asked node, then the connected ones. */
-  readonly nodes: readonly NodeInfo[]
   /** Newest block. Changes while the pages are live. */
   readonly height: number
-  readonly canExamine: boolean
   /** Whether the node belongs to an organisation in an alliance. */
   readonly hasAlliance: boolean
   /** What its agent says. */
@@ -42,6 +36,7 @@ export interface ChainFacts {
   readonly groups: readonly number[]
   readonly suite: CryptoSuite
   readonly version: ClientVersion
+  /** The asked node, then the connected ones. */
   readonly nodes: readonly NodeInfo[]
 }
 

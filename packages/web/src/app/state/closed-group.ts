@@ -15,7 +15,7 @@ import { GroupSignature } from '@bcos-ts/protocol/internal/hidden'
 import { NativeContract } from '@bcos-ts/sdk'
 import { useChain } from './chain.ts'
 import { useReader } from './signer.tsx'
-import { type Answer, useAnswer, usePeriodic } from './use-answer.ts'
+import { type Answer, useAnswer, useRepeatedAnswer } from './use-answer.ts'
 
 const REFRESH_MS = 10_000
 
@@ -31,16 +31,15 @@ function useRead(): (signature: string, ...values: readonly string[]) => Promise
 /** The value is `null` for a group that is not closed: it has no such contract. */
 export function useClosedGroup(): Answer<ClosedGroup | null> {
   const read = useRead()
-  const answer = useAnswer(async () => {
+  const load = async (): Promise<ClosedGroup | null> => {
     try {
       return decodeClosedGroup(await read(GroupSignature.describe)) ?? null
     } catch (error) {
       if (isBcosError(error, 'SDK_NO_CONNECTION')) throw error
       return null
     }
-  }, [])
-  usePeriodic(async () => answer.reload(), REFRESH_MS, [])
-  return answer
+  }
+  return useRepeatedAnswer(load, [], REFRESH_MS)
 }
 
 /** A right counts only while the member that has given it has that right itself. */

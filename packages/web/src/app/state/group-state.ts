@@ -6,6 +6,30 @@ import type { TextName } from './language.ts'
 /** A sealer whose messages arrive through others counts as reachable for this time. */
 const HEARD_MS = 15_000
 
+/** A sealer in the answer to `getConsensusProgress`. */
+export interface Sealer {
+  readonly nodeId: string
+  readonly hasSigned: boolean
+  readonly hasCommitted: boolean
+  readonly view: number | null
+  readonly asksForView: number | null
+  readonly heardAgoMs: number | null
+}
+
+interface Progress {
+  readonly missing?: string
+  readonly stage?: string
+  readonly leader?: string | null
+  readonly quorum?: number | null
+  readonly pendingTransactions?: number
+  readonly sealers?: readonly Sealer[]
+}
+
+/** What the next block waits for. It is empty for nodes of other implementations, which do not report it. */
+export async function loadProgress(client: Chain['client']): Promise<Progress> {
+  return recordOf(await client.request('getConsensusProgress').catch(() => null))
+}
+
 /** What the agent says about the selected group. */
 export function runningGroup({
   allianceView: { value: view },
@@ -38,14 +62,12 @@ export async function isStopped(chain: Chain): Promise<boolean> {
   const { client, hasAlliance, allianceView, nodes } = chain
   if (hasAlliance && allianceView.error === undefined)
     return runningGroup(chain)?.chain?.stop !== undefined
-  const { sealers, quorum } = recordOf(await client.request('getConsensusProgress'))
-  if (!Array.isArray(sealers) || typeof quorum !== 'number') return false
-  const reachable = sealers
-    .map(recordOf)
-    .filter(
-      ({ nodeId, heardAgoMs }) =>
-        nodes.some((one) => one.nodeId === nodeId) ||
-        (typeof heardAgoMs === 'number' && heardAgoMs < HEARD_MS),
-    )
+  const { sealers, quorum } = await loadProgress(client)
+  if (sealers === undefined || typeof quorum !== 'number') return false
+  const reachable = sealers.filter(
+    ({ nodeId, heardAgoMs }) =>
+      nodes.some((one) => one.nodeId === nodeId) ||
+      (typeof heardAgoMs === 'number' && heardAgoMs < HEARD_MS),
+  )
   return reachable.length < quorum
 }

@@ -5,14 +5,7 @@
 import type { NamedOrganisation } from '@bcos-ts/alliance/internal'
 import { ownersIn } from '@bcos-ts/sdk/internal/audit'
 import type { Names } from '../../server/names.ts'
-import { callServer } from '../net/server.ts'
 import type { Translate } from './language.ts'
-
-export type { Names }
-
-export function loadNames(): Promise<Names> {
-  return callServer<Names>('names')
-}
 
 export function groupName({ groups }: Names, groupId: number, t: Translate): string {
   const group = groups.find(({ number }) => number === groupId)

@@ -1,27 +1,16 @@
-import { type ComponentChildren, createContext } from 'preact'
-import { useContext } from 'preact/hooks'
+import type { ComponentChildren } from 'preact'
+import { mayDo, type WebRole } from '../../server/roles.ts'
+import { useSession } from './session.ts'
 
-export const ROLES = [
-  'viewer',
-  'developer',
-  'administrator',
-  'clerk',
-  'auditor',
-  'operator',
-  'application',
-] as const
-export type Role = (typeof ROLES)[number]
-
-/** The role of the user. The server enforces it; pages only hide what it would refuse. */
-export const RoleContext = createContext<Role>('administrator')
-
-/** Whether the user has one of these roles. Everybody is a viewer, and an administrator has all roles. */
-export function useHasRole(...roles: readonly Role[]): boolean {
-  const own = useContext(RoleContext)
-  return own === 'administrator' || roles.includes(own) || roles.includes('viewer')
+/**
+ * Whether the user has one of these roles. Everybody is a viewer, and an administrator has all roles.
+ * The server enforces them; pages only hide what it would refuse.
+ */
+export function useHasRole(...roles: readonly WebRole[]): boolean {
+  return mayDo(useSession().role, roles)
 }
 
 /** Shows its content only to users with this role, and to administrators. */
-export function OnlyFor(props: { readonly least: Role; readonly children: ComponentChildren }) {
+export function OnlyFor(props: { readonly least: WebRole; readonly children: ComponentChildren }) {
   return useHasRole(props.least) ? <>{props.children}</> : null
 }

@@ -1,10 +1,11 @@
+import { bareHex } from '@bcos-ts/common/internal'
+import type { Client } from '@bcos-ts/sdk'
+import { foldedName } from '@bcos-ts/sdk/internal/audit'
 /**
  * Finds a text in all groups of the node.
  * @module
  */
-import { bareHex, isBcosError } from '@bcos-ts/common/internal'
-import type { Client } from '@bcos-ts/sdk'
-import { foldedName } from '@bcos-ts/sdk/internal/audit'
+import { unlessRefused } from '../net/node-errors.ts'
 import type { Chain } from './chain.ts'
 import { auditOf } from './index-pages.ts'
 import type { TextName } from './language.ts'
@@ -54,7 +55,7 @@ async function searchGroup(text: string, chain: Chain): Promise<readonly Found[]
     const hash = `0x${bareHex(text)}`
     if ((await client.getTransactionByHash(hash)) !== undefined)
       return [found(groupId, 'transaction', hash)]
-    const header = await orNothing(client.getBlockHeaderByHash(hash))
+    const header = await unlessRefused(client.getBlockHeaderByHash(hash))
     return header === undefined ? [] : [found(groupId, 'block', String(header.number))]
   }
   const hasBlock = NUMBER.test(text) && Number(text) <= (await client.getBlockNumber())
@@ -64,8 +65,8 @@ async function searchGroup(text: string, chain: Chain): Promise<readonly Found[]
 async function isUsed(client: Client, address: string): Promise<boolean> {
   const [code, ...pages] = await Promise.all([
     client.getCode(address),
-    orNothing(client.index.transactions({ address, limit: 1 })),
-    orNothing(client.index.events({ party: address, limit: 1 })),
+    unlessRefused(client.index.transactions({ address, limit: 1 })),
+    unlessRefused(client.index.events({ party: address, limit: 1 })),
   ])
   return code.length > 0 || pages.some((page) => page !== undefined && page.items.length > 0)
 }
@@ -75,19 +76,17 @@ async function searchNames(text: string, chain: Chain): Promise<readonly Found[]
   const wanted = foldedName(text)
   const isMatch = (...all: readonly string[]): boolean =>
     all.some((one) => one !== '' && foldedName(one).includes(wanted))
-  const entry = (kind: TextName, name: string, page: string, argument: string): Found => {
-    return {
-      groupId,
-      kind,
-      text: name,
-      link: linkTo(groupId, page, argument),
-      ...(ADDRESS.test(argument) && { address: argument }),
-    }
-  }
+  const entry = (kind: TextName, name: string, page: string, argument: string): Found => ({
+    groupId,
+    kind,
+    text: name,
+    link: linkTo(groupId, page, argument),
+    ...(ADDRESS.test(argument) && { address: argument }),
+  })
   const [contracts, tokens, table] = await Promise.all([
-    orNothing(client.index.contracts({ name: text, limit: RESULTS_MAX })),
-    orNothing(client.index.tokens({ limit: TOKENS_MAX, order: 'oldest' })),
-    orNothing(client.index.rowChanges({ table: text, limit: 1 })),
+    unlessRefused(client.index.contracts({ name: text, limit: RESULTS_MAX })),
+    unlessRefused(client.index.tokens({ limit: TOKENS_MAX, order: 'oldest' })),
+    unlessRefused(client.index.rowChanges({ table: text, limit: 1 })),
   ])
   const details = await Promise.all(
     (tokens?.items ?? []).map(async ({ address }) =>
@@ -122,14 +121,4 @@ async function searchNames(text: string, chain: Chain): Promise<readonly Found[]
     (table?.items ?? []).map(() => entry('foundTable', text, 'table', text)),
   ]
   return kinds.flatMap((list) => list.slice(0, RESULTS_MAX))
-}
-
-/** A node answers with an error when it has no such block, or no index. */
-async function orNothing<T>(answer: Promise<T>): Promise<T | undefined> {
-  try {
-    return await answer
-  } catch (error) {
-    if (isBcosError(error, 'SDK_RPC_ERROR')) return undefined
-    throw error
-  }
 }

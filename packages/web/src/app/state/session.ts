@@ -1,29 +1,18 @@
-import type { Right } from '@bcos-ts/service/internal'
 import { createContext } from 'preact'
 import { useContext } from 'preact/hooks'
-import type { Role } from './role.tsx'
+import type { SessionAnswer } from '../../server/login.ts'
+import type { WebRole } from '../../server/roles.ts'
 
 /** The service has this name for the user of the link, and for the commands. */
 export const COMMAND_USER = '(commands)'
 
 /** Who has logged in. */
-export interface Session {
-  /** Empty for the link of the command. */
-  readonly user: string
-  readonly role: Role
-  /** Whether the console has a file with users. */
-  readonly hasPasswords: boolean
-  /** What the user may do with the service of the member; nothing if the console has none. */
-  readonly serviceRights: readonly Right[]
-}
+export type Session = SessionAnswer & { readonly user: string; readonly role: WebRole }
 
-export const SessionContext = createContext<Session>({
-  user: '',
-  role: 'viewer',
-  hasPasswords: false,
-  serviceRights: [],
-})
+export const SessionContext = createContext<Session | undefined>(undefined)
 
 export function useSession(): Session {
-  return useContext(SessionContext)
+  const session = useContext(SessionContext)
+  if (session === undefined) throw new Error('only pages behind the login have a session')
+  return session
 }

@@ -1,9 +1,10 @@
+import { recordOf } from '@bcos-ts/common/internal'
+import { type Client, type SigningAccount, type TableRow, Tables } from '@bcos-ts/sdk'
 /**
  * Reads tables page by page.
  * @module
  */
-import { isBcosError } from '@bcos-ts/common'
-import { type Client, type SigningAccount, type TableRow, Tables } from '@bcos-ts/sdk'
+import { unlessRefused } from '../net/node-errors.ts'
 
 export const OPERATIONS = ['eq', 'ne', 'gt', 'ge', 'lt', 'le', 'has'] as const
 
@@ -60,7 +61,7 @@ async function readPage(
   position: string,
   count: number,
 ): Promise<RowPage | undefined> {
-  return listing(() => client.request('getTableRows', name, position, count), isRowPage)
+  return listing(client.request('getTableRows', name, position, count), 'rows')
 }
 
 export interface TableList {
@@ -73,29 +74,14 @@ export interface TableList {
 }
 
 export function listTables(client: Client, after: string): Promise<TableList | undefined> {
-  return listing(() => client.request('getTables', after, 100), isTableList)
+  return listing(client.request('getTables', after, 100), 'tables')
 }
 
 /** Nodes of other implementations do not have these methods, and some databases cannot list rows. */
-async function listing<T>(
-  ask: () => Promise<unknown>,
-  isValid: (answer: unknown) => answer is T,
-): Promise<T | undefined> {
-  try {
-    const answer = await ask()
-    return isValid(answer) ? answer : undefined
-  } catch (error) {
-    if (isBcosError(error, 'SDK_RPC_ERROR')) return undefined
-    throw error
-  }
-}
-
-function isRowPage(answer: unknown): answer is RowPage {
-  return typeof answer === 'object' && answer !== null && 'rows' in answer
-}
-
-function isTableList(answer: unknown): answer is TableList {
-  return typeof answer === 'object' && answer !== null && 'tables' in answer
+async function listing<T>(asked: Promise<unknown>, member: keyof T): Promise<T | undefined> {
+  const answer = await unlessRefused(asked)
+  const isList = (value: unknown): value is T => member in recordOf(value)
+  return isList(answer) ? answer : undefined
 }
 
 function matches(row: TableRow, { column, operation, value }: RowFilter): boolean {

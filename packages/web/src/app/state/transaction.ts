@@ -1,4 +1,3 @@
-import { isBcosError } from '@bcos-ts/common'
 import type { Client, MinedTransaction, TransactionReceipt } from '@bcos-ts/sdk/internal'
 
 /** `to` of a creation, and `contractAddress` of a call. */
@@ -22,11 +21,4 @@ export async function loadTransaction(
   if (transaction === undefined || receipt === undefined) return undefined
   const { timestamp } = await client.getBlockHeaderByNumber(receipt.blockNumber)
   return { transaction, receipt, timeMs: Number(timestamp) }
-}
-
-const NO_METHOD: ReadonlySet<unknown> = new Set([-32_601, -100_010])
-
-/** C++ nodes answer so for traces and for the index, as does a node without an index. */
-export function isUnknownMethod(error: unknown): boolean {
-  return isBcosError(error, 'SDK_RPC_ERROR') && NO_METHOD.has(error.details['rpcCode'])
 }

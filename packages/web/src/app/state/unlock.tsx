@@ -8,7 +8,7 @@ import { withHiddenAmounts } from '@bcos-ts/sdk/audit'
 import { type ComponentChildren, createContext } from 'preact'
 import { useContext, useEffect, useMemo, useState } from 'preact/hooks'
 import { readHidden } from '../hidden/read-hidden.ts'
-import { readService } from '../net/service.ts'
+import { readAllPages, readService } from '../net/service.ts'
 import { useChain } from './chain.ts'
 import { useHasRight } from './service.ts'
 import { useSession } from './session.ts'
@@ -135,12 +135,6 @@ async function readByService(
 }
 
 async function unitsIn(groupId: number, transaction: string): Promise<(string | undefined)[]> {
-  const units: (string | undefined)[] = []
-  let cursor: string | undefined
-  do {
-    const page = await readService(groupId, 'payments', { transaction, cursor })
-    units.push(...page.items.map(({ smallestUnits }) => smallestUnits))
-    cursor = page.next
-  } while (cursor !== undefined)
-  return units
+  const read = (cursor?: string) => readService(groupId, 'payments', { transaction, cursor })
+  return (await readAllPages(read)).items.map(({ smallestUnits }) => smallestUnits)
 }

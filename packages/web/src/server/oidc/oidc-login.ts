@@ -20,7 +20,7 @@ import type { Caller, DeclaredRoute } from '../caller.ts'
 import { readCookie, setCookie } from '../cookies.ts'
 import { type Exchange, sendJson } from '../exchange.ts'
 import type { Login } from '../login.ts'
-import type { WebRole, WebUser } from '../roles.ts'
+import { WEAKEST_FIRST, type WebUser } from '../roles.ts'
 import { isSameSecret, LoginRateLimit } from '../sessions.ts'
 import { People } from './people.ts'
 import type { Checks, Claims, Provider } from './provider.ts'
@@ -32,16 +32,6 @@ const SECRET_BYTES = 32
 const LOGIN_SECONDS = 600
 /** Two authentications of a person can fall into the same second. */
 const REDIRECT_SECONDS = 10
-/** Of several roles, a person gets only the first in this order. */
-const WEAKEST_FIRST: readonly WebRole[] = [
-  'viewer',
-  'auditor',
-  'operator',
-  'developer',
-  'clerk',
-  'application',
-  'administrator',
-]
 
 /** The login page has a sentence for each. */
 type Failure = 'provider' | 'expired' | 'refused' | 'noRole' | 'limit'

@@ -1,8 +1,9 @@
 import type { ApprovalRule, Asset } from '@bcos-ts/service/internal'
 import type { Draft } from '../../net/orders.ts'
-import { callServer, memberOf } from '../../net/server.ts'
+import { callServer } from '../../net/server.ts'
 import { groupedAmount } from '../../state/amounts.ts'
 import { useService } from '../../state/service.ts'
+import { useSession } from '../../state/session.ts'
 import { useAnswer } from '../../state/use-answer.ts'
 import type { FormValues } from '../form.tsx'
 import { Loading, Panel } from '../layout.tsx'
@@ -17,8 +18,7 @@ async function namesAt(path: string): Promise<readonly string[]> {
 }
 
 /** The users, the people with a company login, and the API tokens, as the service calls them. */
-async function loadCallers(): Promise<readonly string[]> {
-  const hasProvider = memberOf(await callServer('session'), 'oidcUrl') !== ''
+async function loadCallers(hasProvider: boolean): Promise<readonly string[]> {
   return [
     ...(await namesAt('users')),
     ...(hasProvider ? await namesAt('oidc/users') : []),
@@ -47,7 +47,8 @@ export function RulePanel({ assets }: { readonly assets: readonly Asset[] | unde
   const words = useWords()
   const { b } = words
   const { value: rule, error } = useService('approval-rule')
-  const users = useAnswer(loadCallers, [])
+  const { oidcUrl } = useSession()
+  const users = useAnswer(() => loadCallers(oidcUrl !== undefined), [])
   const parties = useService('parties', {}, CHOICES_MS).value?.items ?? []
   if (rule === undefined || assets === undefined) return <Loading error={error} />
   const accounts = parties.flatMap((one) => (one.isOwn ? (accountOf(one) ?? []) : []))

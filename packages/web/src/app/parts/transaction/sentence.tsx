@@ -1,7 +1,3 @@
-/**
- * What a transaction has done, in one sentence. It needs neither the service nor a key.
- * @module
- */
 import { bareHex, to0x } from '@bcos-ts/common/internal'
 import { outcomeOf } from '@bcos-ts/protocol/internal'
 import { DOCUMENTS_ADDRESS } from '@bcos-ts/protocol/internal/documents'
@@ -10,6 +6,11 @@ import type { TransactionReceipt } from '@bcos-ts/sdk'
 import type { ComponentChildren } from 'preact'
 import { useRef } from 'preact/hooks'
 import { HIDDEN_ADDRESS } from '../../hidden/read-hidden.ts'
+/**
+ * What a transaction has done, in one sentence. It needs neither the service nor a key.
+ * @module
+ */
+import { isUnknownMethod } from '../../net/node-errors.ts'
 import { isHeartbeat, useChain } from '../../state/chain.ts'
 import { useContract } from '../../state/contracts.ts'
 import { decodeCall } from '../../state/decoding.ts'
@@ -21,7 +22,6 @@ import { useTransfers } from '../../state/unlock.tsx'
 import { useAnswer, useRepeatedAnswer } from '../../state/use-answer.ts'
 import { Amount, cut, TokenLink } from '../chain-lists.tsx'
 import { filled } from '../filled.ts'
-import { isWithoutIndex } from '../index-list.tsx'
 import { Loading } from '../layout.tsx'
 import { AddressLink, shortText } from '../references.tsx'
 
@@ -59,7 +59,7 @@ export function useTransfersOf(receipt: TransactionReceipt): {
     const filter = { transaction, fromBlock: block, toBlock: block, limit: TRANSFERS_MAX }
     const { items, indexedBlock } = await query({ ...filter, order: 'oldest' }).catch(
       (error: unknown) =>
-        isWithoutIndex(error) ? { items: [], indexedBlock: block } : Promise.reject(error),
+        isUnknownMethod(error) ? { items: [], indexedBlock: block } : Promise.reject(error),
     )
     // The index can be behind the block, and is then asked again.
     if (indexedBlock >= block) last.current = { query, items }
