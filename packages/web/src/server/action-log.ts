@@ -7,7 +7,14 @@ import { appendFileSync, closeSync, fdatasync, fstatSync, openSync, readSync } f
 import { open } from 'node:fs/promises'
 import { dirname } from 'node:path'
 import { promisify } from 'node:util'
-import { type Clock, fromUtf8, isBcosError, SerialQueue, utf8 } from '@bcos-ts/common/internal'
+import {
+  type Clock,
+  fromUtf8,
+  isBcosError,
+  recordOf,
+  SerialQueue,
+  utf8,
+} from '@bcos-ts/common/internal'
 import { syncFolderAsync } from '@bcos-ts/common/internal/files'
 import { systemCodeOf, systemReasonOf, UnwritableFileError } from '@bcos-ts/shell/internal'
 import { openSecret, sealLine, unlockFor } from '@bcos-ts/shell/internal/secrets'
@@ -33,9 +40,16 @@ export interface Action {
   readonly details: Readonly<Record<string, unknown>>
 }
 
+/** An action as it is read. A damaged line has only `action`. */
+interface LoggedAction extends Partial<Omit<Action, 'details'>> {
+  readonly time?: string
+  readonly action: string
+  readonly details?: Readonly<Record<string, string>>
+}
+
 export interface ActionPage {
   /** Newest first. A line that cannot be read has the action `damaged`. */
-  readonly actions: readonly object[]
+  readonly actions: readonly LoggedAction[]
   /** Where the older ones end; `null` when there are none. */
   readonly next: number | null
   /** Whether the log survives a restart. */
@@ -93,7 +107,7 @@ export class ActionLog {
       .filter((line) => line.trim() !== '')
       .map((line) => openedLine(this.#file ?? '', line))
       .map(membersOf)
-      .map((one) => (typeof one['action'] === 'string' ? one : { action: 'damaged' }))
+      .map((one) => (isAction(one) ? one : { action: 'damaged' }))
     const next = start === 0 ? null : start + first
     return { actions: actions.toReversed(), next, isStored: this.#file !== undefined }
   }
@@ -146,6 +160,9 @@ export class ActionLog {
     }
   }
 }
+
+const isAction = (line: unknown): line is LoggedAction =>
+  typeof recordOf(line)['action'] === 'string'
 
 /** Empty for a damaged line. */
 function openedLine(file: string, line: string): string {

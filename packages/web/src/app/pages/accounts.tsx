@@ -5,7 +5,7 @@ import { NewKeyForm } from '../parts/new-key-form.tsx'
 import { PermissionsPanel } from '../parts/permissions.tsx'
 import { AddressLink, Copyable } from '../parts/references.tsx'
 import { RegisteredAccountsPanel } from '../parts/registered-accounts.tsx'
-import { Table } from '../parts/table.tsx'
+import { ItemTable } from '../parts/table.tsx'
 import { useChain } from '../state/chain.ts'
 import { useClosedGroup } from '../state/closed-group.ts'
 import { canKeepKeys, removeKey, type StoredKey, storedKeys } from '../state/keys.ts'
@@ -46,46 +46,45 @@ function KeysPanel() {
     <Panel title={t('keysHere')}>
       <p>{t('keysText')}</p>
       {!canKeepKeys && <p class="notice warning">{t('keysNeedHttps')}</p>}
-      <Table
+      <ItemTable
         label={t('keysHere')}
         empty={t('noKeys')}
+        items={keys}
+        keyOf={(key) => key.address}
         columns={[
-          { title: t('keyName') },
-          { title: t('account') },
-          { title: t('address'), kind: 'minor' },
-          { title: t('actions'), kind: 'action' },
-        ]}
-        rows={keys.map((key) => ({
-          key: key.address,
-          cells: [
-            <bdi key="name">{key.name}</bdi>,
-            <AddressLink key="account" address={`0x${key.address}`} />,
-            <Copyable key="address" text={`0x${key.address}`} />,
-            <span key="actions" class="buttons">
-              <button
-                type="button"
-                class="small"
-                aria-label={t('exportKeyOf', { name: key.name })}
-                onClick={() => setExported(key)}
-              >
-                {t('exportKey')}
-              </button>
-              <button
-                type="button"
-                class="small danger"
-                aria-label={`${t('remove')} ${key.name}`}
-                onClick={() => {
-                  // A key without a copy is lost for ever.
-                  if (!confirm(t('removeKeyQuestion', { name: key.name }))) return
-                  removeKey(key)
-                  setChanges((before) => before + 1)
-                }}
-              >
-                {t('remove')}
-              </button>
-            </span>,
+          [t('keyName'), (key) => <bdi>{key.name}</bdi>],
+          [t('account'), (key) => <AddressLink address={`0x${key.address}`} />],
+          [t('address'), (key) => <Copyable text={`0x${key.address}`} />, 'minor'],
+          [
+            t('actions'),
+            (key) => (
+              <span class="buttons">
+                <button
+                  type="button"
+                  class="small"
+                  aria-label={t('exportKeyOf', { name: key.name })}
+                  onClick={() => setExported(key)}
+                >
+                  {t('exportKey')}
+                </button>
+                <button
+                  type="button"
+                  class="small danger"
+                  aria-label={`${t('remove')} ${key.name}`}
+                  onClick={() => {
+                    // A key without a copy is lost for ever.
+                    if (!confirm(t('removeKeyQuestion', { name: key.name }))) return
+                    removeKey(key)
+                    setChanges((before) => before + 1)
+                  }}
+                >
+                  {t('remove')}
+                </button>
+              </span>
+            ),
+            'action',
           ],
-        }))}
+        ]}
       />
       {exported !== undefined && (
         <ExportKeyDialog stored={exported} onClose={() => setExported(undefined)} />

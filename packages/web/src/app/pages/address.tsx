@@ -75,7 +75,7 @@ function Summary({ address }: { readonly address: string }) {
       <Panel>
         <Facts
           facts={[
-            [t('address'), <Copyable key="address" text={address} />],
+            [t('address'), <Copyable text={address} />],
             [t('addressKind'), kind],
             [
               t('organisation'),
@@ -99,10 +99,10 @@ function creationFacts(creation: ChainPosition | null | undefined, t: Translate)
   if (!creation) return []
   const { sender, transactionHash, time } = creation
   return [
-    [t('deployedBy'), <AddressLink key="sender" address={sender} />],
+    [t('deployedBy'), <AddressLink address={sender} />],
     [
       t('deployment'),
-      <span key="deployment" class="list">
+      <span class="list">
         <TransactionLink hash={transactionHash} /> <Time ms={time} />
       </span>,
     ],

@@ -15,7 +15,7 @@ import { Form, type FormValues } from '../parts/form.tsx'
 import { InvitationsPanel } from '../parts/invitations.tsx'
 import { Badge, Facts, Field, Loading, PageTitle, Panel } from '../parts/layout.tsx'
 import { MemberKind } from '../parts/member-kind.tsx'
-import { Table } from '../parts/table.tsx'
+import { ItemTable } from '../parts/table.tsx'
 import { OutcomeText } from '../state/action.tsx'
 import { useChain } from '../state/chain.ts'
 import { useText } from '../state/language.ts'
@@ -56,27 +56,25 @@ function MembersPanel({ view, reload }: AlliancePartProps) {
   const decisions = useDecisions({ reload })
   return (
     <Panel title={t('members')}>
-      <Table
+      <ItemTable
         label={t('members')}
+        items={view.members}
+        keyOf={(member) => member.id}
         columns={[
-          { title: t('organisation') },
-          { title: t('nodes') },
-          { title: t('removalVotes'), kind: 'minor' },
-          { title: t('certificate') },
-        ]}
-        rows={view.members.map((member) => ({
-          key: member.id,
-          cells: [
-            <MemberName key="name" member={member} />,
-            <MemberNodes key="nodes" member={member} />,
-            member.removalVotes.length === 0 ? (
-              '—'
-            ) : (
-              <Votes key="votes" names={member.removalVotes} needed={member.removalVotesNeeded} />
-            ),
-            <Certificate key="certificate" {...{ member, view, decisions }} />,
+          [t('organisation'), (member) => <MemberName member={member} />],
+          [t('nodes'), (member) => <MemberNodes member={member} />],
+          [
+            t('removalVotes'),
+            (member) =>
+              member.removalVotes.length === 0 ? (
+                '—'
+              ) : (
+                <Votes names={member.removalVotes} needed={member.removalVotesNeeded} />
+              ),
+            'minor',
           ],
-        }))}
+          [t('certificate'), (member) => <Certificate {...{ member, view, decisions }} />],
+        ]}
       />
       <OnlyFor least="administrator">
         <details>
@@ -209,21 +207,16 @@ function RequestsPanel({ view, reload }: AlliancePartProps) {
             facts={[
               [
                 t('role'),
-                <span key="kind" class="list">
+                <span class="list">
                   <MemberKind of={request} />
                 </span>,
               ],
-              [t('invitedBy'), <bdi key="by">{request.invitedBy}</bdi>],
+              [t('invitedBy'), <bdi>{request.invitedBy}</bdi>],
               [t('address'), request.endpoint],
-              [
-                t('approvals'),
-                <Votes key="for" names={request.votesFor} needed={request.votesNeeded} />,
-              ],
+              [t('approvals'), <Votes names={request.votesFor} needed={request.votesNeeded} />],
               [
                 t('declinedBy'),
-                request.votesAgainst.length > 0 && (
-                  <Names key="against" names={request.votesAgainst} />
-                ),
+                request.votesAgainst.length > 0 && <Names names={request.votesAgainst} />,
               ],
             ]}
           />

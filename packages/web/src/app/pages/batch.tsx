@@ -102,7 +102,7 @@ function OrderPanel({ batch }: Props) {
       ))}
       <Facts
         facts={[
-          [l('file'), <UserText key="file" text={file} />],
+          [l('file'), <UserText text={file} />],
           [b('ownAccount'), account !== 'main' && account],
           [b('requestedBy'), user(requestedBy)],
           [l('requestedAt'), formats.time(Date.parse(time))],

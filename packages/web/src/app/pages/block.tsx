@@ -11,7 +11,7 @@ import {
   TransactionLink,
 } from '../parts/references.tsx'
 import { StatusBadge } from '../parts/status.tsx'
-import { Pager, Table } from '../parts/table.tsx'
+import { ItemTable, Pager } from '../parts/table.tsx'
 import type { PageProps } from '../shell/page-props.ts'
 import { loadReceipts, type ReceiptPage } from '../state/blocks.ts'
 import { isHeartbeat, useChain } from '../state/chain.ts'
@@ -83,19 +83,9 @@ function HeaderPanel({
           [t('time'), time(Number(header.timestamp))],
           [t('leader'), header.number > 0 && <NodeLabel nodeId={sealerList[sealer]} />],
           [t('signedBy'), signers.length > 0 ? <span class="list">{signers}</span> : undefined],
-          [t('hash'), <Copyable key="hash" text={header.hash} />],
-          [
-            t('parentHash'),
-            <span key="parent" class="code">
-              {header.parentHash}
-            </span>,
-          ],
-          [
-            t('stateRoot'),
-            <span key="state" class="code">
-              {header.stateRoot}
-            </span>,
-          ],
+          [t('hash'), <Copyable text={header.hash} />],
+          [t('parentHash'), <span class="code">{header.parentHash}</span>],
+          [t('stateRoot'), <span class="code">{header.stateRoot}</span>],
         ]}
       />
     </Panel>
@@ -132,34 +122,29 @@ function ReceiptTable({ receipts }: { readonly receipts: readonly ReceiptSummary
   const t = useText()
   const { number } = useFormats()
   return (
-    <Table
+    <ItemTable
       label={t('transactions')}
       empty={t('noTransactions')}
+      items={receipts}
+      keyOf={(receipt) => receipt.transactionHash}
       columns={[
-        { title: '#', kind: 'minor number' },
-        { title: t('hash') },
-        { title: t('result') },
-        { title: t('from'), kind: 'minor' },
-        { title: t('to'), kind: 'minor' },
-        { title: t('calledFunction') },
-        { title: t('gasUsed'), kind: 'minor number' },
-      ]}
-      rows={receipts.map((receipt) => ({
-        key: receipt.transactionHash,
-        cells: [
-          number(receipt.transactionIndex),
-          <TransactionLink key="hash" hash={receipt.transactionHash} />,
-          <StatusBadge key="status" receipt={receipt} />,
-          <AddressLink key="from" address={receipt.from} />,
-          receipt.contractAddress === NO_ADDRESS ? (
-            <AddressLink key="to" address={receipt.to} />
-          ) : (
-            <AddressLink key="to" address={receipt.contractAddress} />
-          ),
-          <FunctionName key="function" receipt={receipt} />,
-          number(receipt.gasUsed),
+        ['#', (receipt) => number(receipt.transactionIndex), 'minor number'],
+        [t('hash'), (receipt) => <TransactionLink hash={receipt.transactionHash} />],
+        [t('result'), (receipt) => <StatusBadge receipt={receipt} />],
+        [t('from'), (receipt) => <AddressLink address={receipt.from} />, 'minor'],
+        [
+          t('to'),
+          (receipt) =>
+            receipt.contractAddress === NO_ADDRESS ? (
+              <AddressLink address={receipt.to} />
+            ) : (
+              <AddressLink address={receipt.contractAddress} />
+            ),
+          'minor',
         ],
-      }))}
+        [t('calledFunction'), (receipt) => <FunctionName receipt={receipt} />],
+        [t('gasUsed'), (receipt) => number(receipt.gasUsed), 'minor number'],
+      ]}
     />
   )
 }

@@ -6,7 +6,7 @@ import { PublishedList } from '../parts/contract/published-list.tsx'
 import { RegisterPanel } from '../parts/contract/register.tsx'
 import { SourcePanel } from '../parts/contract/source-panel.tsx'
 import { PageTitle, Panel } from '../parts/layout.tsx'
-import { Table } from '../parts/table.tsx'
+import { ItemTable } from '../parts/table.tsx'
 import { useChain } from '../state/chain.ts'
 import { forgetContract, keptContracts } from '../state/kept-contracts.ts'
 import { useText } from '../state/language.ts'
@@ -31,36 +31,38 @@ export function ContractsPage() {
       </OnlyForWriters>
       {contracts.length > 0 && (
         <Panel title={t('knownContracts')}>
-          <Table
+          <ItemTable
             label={t('knownContracts')}
+            items={contracts}
+            keyOf={({ address }) => address}
             columns={[
-              { title: t('contractName') },
-              { title: t('address') },
-              { title: t('actions'), kind: 'action' },
-            ]}
-            rows={contracts.map(({ address, name }) => ({
-              key: address,
-              cells: [
-                <a key="name" href={linkTo(chain.groupId, 'contract', address)}>
-                  <bdi>{name}</bdi>
-                </a>,
-                <span key="address" class="code long">
-                  {address}
-                </span>,
-                <button
-                  key="forget"
-                  type="button"
-                  class="small"
-                  aria-label={`${t('forget')} ${name}`}
-                  onClick={() => {
-                    forgetContract(chain, address)
-                    refresh()
-                  }}
-                >
-                  {t('forget')}
-                </button>,
+              [
+                t('contractName'),
+                ({ address, name }) => (
+                  <a href={linkTo(chain.groupId, 'contract', address)}>
+                    <bdi>{name}</bdi>
+                  </a>
+                ),
               ],
-            }))}
+              [t('address'), ({ address }) => <span class="code long">{address}</span>],
+              [
+                t('actions'),
+                ({ address, name }) => (
+                  <button
+                    type="button"
+                    class="small"
+                    aria-label={`${t('forget')} ${name}`}
+                    onClick={() => {
+                      forgetContract(chain, address)
+                      refresh()
+                    }}
+                  >
+                    {t('forget')}
+                  </button>
+                ),
+                'action',
+              ],
+            ]}
           />
         </Panel>
       )}

@@ -2,7 +2,7 @@ import { type Client, Consensus } from '@bcos-ts/sdk'
 import { Form, type FormValues } from '../parts/form.tsx'
 import { Badge, Field, Loading, PageTitle, Panel } from '../parts/layout.tsx'
 import { NodeLabel } from '../parts/references.tsx'
-import { Table } from '../parts/table.tsx'
+import { ItemTable } from '../parts/table.tsx'
 import { outcomeOf, OutcomeText, useAction } from '../state/action.tsx'
 import { nodeName, useChain } from '../state/chain.ts'
 import { useClosedGroup } from '../state/closed-group.ts'
@@ -98,37 +98,43 @@ function MemberTable({
   const chain = useChain()
   const { number } = useFormats()
   return (
-    <Table
+    <ItemTable
       label={t('nodes')}
+      items={members}
+      keyOf={({ nodeId }) => nodeId}
       columns={[
-        { title: t('node') },
-        { title: t('role') },
-        { title: t('height'), kind: 'number' },
-        { title: t('connection') },
-        { title: t('vote') },
-        { title: t('view'), kind: 'minor number' },
-      ]}
-      rows={members.map(({ nodeId, role, height, isConnected, vote, view }) => ({
-        key: nodeId,
-        cells: [
-          <span key="node" class="list">
-            <NodeLabel nodeId={nodeId} />
-            {!nodeName(chain, nodeId).includes(nodeId.slice(0, 8)) && (
-              <span class="code note">{nodeId.slice(0, 8)}</span>
-            )}
-          </span>,
-          <span key="role" class="list">
-            <Badge>{t(role)}</Badge>
-            {nodeId === leader && <Badge tone="good">{t('leader')}</Badge>}
-          </span>,
-          height === undefined ? '—' : number(height),
-          <Badge key="connection" tone={isConnected ? 'good' : 'bad'}>
-            {isConnected ? t('connected') : t('disconnected')}
-          </Badge>,
-          vote === undefined ? '—' : t(vote),
-          view === undefined ? '—' : number(view),
+        [
+          t('node'),
+          ({ nodeId }) => (
+            <span class="list">
+              <NodeLabel nodeId={nodeId} />
+              {!nodeName(chain, nodeId).includes(nodeId.slice(0, 8)) && (
+                <span class="code note">{nodeId.slice(0, 8)}</span>
+              )}
+            </span>
+          ),
         ],
-      }))}
+        [
+          t('role'),
+          ({ nodeId, role }) => (
+            <span class="list">
+              <Badge>{t(role)}</Badge>
+              {nodeId === leader && <Badge tone="good">{t('leader')}</Badge>}
+            </span>
+          ),
+        ],
+        [t('height'), ({ height }) => (height === undefined ? '—' : number(height)), 'number'],
+        [
+          t('connection'),
+          ({ isConnected }) => (
+            <Badge tone={isConnected ? 'good' : 'bad'}>
+              {isConnected ? t('connected') : t('disconnected')}
+            </Badge>
+          ),
+        ],
+        [t('vote'), ({ vote }) => (vote === undefined ? '—' : t(vote))],
+        [t('view'), ({ view }) => (view === undefined ? '—' : number(view)), 'minor number'],
+      ]}
     />
   )
 }

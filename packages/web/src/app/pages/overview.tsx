@@ -2,15 +2,17 @@ import { isUnknownMethod } from '../net/node-errors.ts'
 import { GroupTrouble } from '../parts/alliance-chain.tsx'
 import { BlockTable } from '../parts/block-table.tsx'
 import { Amount, TokenLink } from '../parts/chain-lists.tsx'
-import { IndexList, IndexNotice } from '../parts/index-list.tsx'
+import { IndexNotice, PreviewPanel } from '../parts/index-list.tsx'
 import { Loading, PageTitle, Panel } from '../parts/layout.tsx'
 import { NameForm } from '../parts/name-form.tsx'
 import { DecisionsPanel } from '../parts/overview/decisions.tsx'
 import { GroupMembersPanel } from '../parts/overview/members.tsx'
 import { RecentSentences } from '../parts/overview/recent.tsx'
+import { ItemTable } from '../parts/table.tsx'
 import { loadBlocks } from '../state/blocks.ts'
 import { useChain } from '../state/chain.ts'
 import { runningGroup } from '../state/group-state.ts'
+import { useIndexPages } from '../state/index-pages.ts'
 import { useFormats, useText } from '../state/language.ts'
 import { groupName } from '../state/names.ts'
 import { isAboutOwnKey } from '../state/open-decisions.ts'
@@ -65,27 +67,28 @@ function Assets() {
   const t = useText()
   const { number } = useFormats()
   const { client, groupId } = useChain()
+  const pages = useIndexPages(client.index.tokens, { order: 'oldest' }, LISTED)
+  if (isUnknownMethod(pages.error)) return null
+  const link = <a href={linkTo(groupId, 'tokens')}>{t('allAssets')}</a>
   return (
-    <IndexList
-      title={t('assets')}
-      query={client.index.tokens}
-      filter={{ order: 'oldest' }}
-      preview={{
-        size: LISTED,
-        empty: t('noAssets'),
-        link: <a href={linkTo(groupId, 'tokens')}>{t('allAssets')}</a>,
-      }}
-      columns={[
-        { title: t('token') },
-        { title: t('supply'), kind: 'number' },
-        { title: t('payments'), kind: 'minor number' },
-      ]}
-      cells={({ address, asset, supply, transfers }) => [
-        <TokenLink key="token" address={address} asset={asset} />,
-        <Amount key="supply" token={address} amount={supply} asset={asset} />,
-        number(transfers),
-      ]}
-    />
+    <PreviewPanel title={t('assets')} {...{ link, pages }}>
+      <div class="index-list">
+        <ItemTable
+          label={t('assets')}
+          empty={t('noAssets')}
+          items={pages.items?.slice(0, LISTED) ?? []}
+          columns={[
+            [t('token'), ({ address, asset }) => <TokenLink {...{ address, asset }} />],
+            [
+              t('supply'),
+              (one) => <Amount token={one.address} amount={one.supply} asset={one.asset} />,
+              'number',
+            ],
+            [t('payments'), ({ transfers }) => number(transfers), 'minor number'],
+          ]}
+        />
+      </div>
+    </PreviewPanel>
   )
 }
 

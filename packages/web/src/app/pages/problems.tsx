@@ -75,9 +75,7 @@ function NextBlockPanel() {
           facts={[
             [
               t('stage'),
-              <strong key="stage">
-                {text === undefined ? missing : t(isIdle ? 'stageIdle' : text)}
-              </strong>,
+              <strong>{text === undefined ? missing : t(isIdle ? 'stageIdle' : text)}</strong>,
             ],
             [t('awaitedVotes'), nodeList(sealers.filter((sealer) => isAwaited(sealer)))],
             [

@@ -34,31 +34,31 @@ export function RowHistoryPage({ args: [table = '', key] }: PageProps) {
         filter={{ table, key }}
         report={['rows', (audit) => audit.rowChange]}
         columns={[
-          { title: t('time') },
-          { title: t('block'), kind: 'number' },
-          { title: t('rowKey') },
-          { title: t('change') },
-          { title: t('valueList') },
-        ]}
-        cells={(one) => [
-          <Time key="time" ms={one.time} />,
-          <BlockLink key="block" number={one.blockNumber} />,
-          <a key="key" href={linkTo(groupId, 'rows', table, one.key)}>
-            <bdi>{cut(one.key) || '""'}</bdi>
-          </a>,
-          <Badge
-            key="change"
-            tone={one.before === null ? 'good' : one.after === null ? 'bad' : 'plain'}
-          >
-            {t(
-              one.before === null
-                ? 'historyAdded'
-                : one.after === null
-                  ? 'historyRemoved'
-                  : 'historyChanged',
-            )}
-          </Badge>,
-          <Difference key="values" change={one} />,
+          [t('time'), (one) => <Time ms={one.time} />],
+          [t('block'), (one) => <BlockLink number={one.blockNumber} />, 'number'],
+          [
+            t('rowKey'),
+            (one) => (
+              <a href={linkTo(groupId, 'rows', table, one.key)}>
+                <bdi>{cut(one.key) || '""'}</bdi>
+              </a>
+            ),
+          ],
+          [
+            t('change'),
+            (one) => (
+              <Badge tone={one.before === null ? 'good' : one.after === null ? 'bad' : 'plain'}>
+                {t(
+                  one.before === null
+                    ? 'historyAdded'
+                    : one.after === null
+                      ? 'historyRemoved'
+                      : 'historyChanged',
+                )}
+              </Badge>
+            ),
+          ],
+          [t('valueList'), (one) => <Difference change={one} />],
         ]}
       />
     </>

@@ -9,8 +9,9 @@ import { Reference } from '../parts/business/money-panels.tsx'
 import { assetText, invoiceText, partText, useWords } from '../parts/business/words.ts'
 import { Form, type FormValues } from '../parts/form.tsx'
 import { Facts, Field, PageTitle, Panel } from '../parts/layout.tsx'
+import { usePages } from '../parts/pager.tsx'
 import { TransactionLink } from '../parts/references.tsx'
-import { Pager, Table } from '../parts/table.tsx'
+import { Table } from '../parts/table.tsx'
 import { groupedAmount, isPositive, sumOf } from '../state/amounts.ts'
 import { useChain } from '../state/chain.ts'
 import { download } from '../state/download.ts'
@@ -211,16 +212,16 @@ function Movements(statement: Statement) {
   const { start, end, opening, closing, timeZone, underWay } = statement
   const movements = withoutSpentLocks(statement.movements)
   const [t, s, { b, exactParty }] = [useText(), useStatementText(), useWords()]
-  const [first, setFirst] = useState(0)
+  const { shown, pager } = usePages(t('statement'), movements, ROWS)
   const balanceRow = (key: 'opening' | 'closing', time: string, { balance, locked }: Holding) => ({
     key,
     cells: [
       clockTime(time),
-      <strong key="kind">{s(key)}</strong>,
+      <strong>{s(key)}</strong>,
       '',
       '',
       isZero(locked) ? '' : s('locked', { amount: groupedAmount(locked) }),
-      <strong key="balance">{groupedAmount(balance)}</strong>,
+      <strong>{groupedAmount(balance)}</strong>,
     ],
   })
   const rowOf = (one: Movement) => ({
@@ -229,13 +230,11 @@ function Movements(statement: Statement) {
       one.transaction === undefined ? (
         clockTime(one.time)
       ) : (
-        <TransactionLink key="time" hash={one.transaction}>
-          {clockTime(one.time)}
-        </TransactionLink>
+        <TransactionLink hash={one.transaction}>{clockTime(one.time)}</TransactionLink>
       ),
-      <MovementKind key="kind" movement={one} />,
-      <bdi key="party">{exactParty(one.realParty ?? one.party?.name)}</bdi>,
-      <Labels key="labels" movement={one} />,
+      <MovementKind movement={one} />,
+      <bdi>{exactParty(one.realParty ?? one.party?.name)}</bdi>,
+      <Labels movement={one} />,
       changeText(one),
       groupedAmount(one.balance),
     ],
@@ -254,21 +253,11 @@ function Movements(statement: Statement) {
         ]}
         rows={[
           balanceRow('opening', start, opening),
-          ...movements.slice(first, first + ROWS).map(rowOf),
+          ...shown.map(rowOf),
           balanceRow('closing', end, closing),
         ]}
       />
-      <Pager
-        label={t('statement')}
-        hasPrevious={first > 0}
-        hasNext={first + ROWS < movements.length}
-        onMove={(step) => setFirst(first + step * ROWS)}
-        text={t('range', {
-          from: first + 1,
-          to: Math.min(first + ROWS, movements.length),
-          all: movements.length,
-        })}
-      />
+      {pager}
       <UnderWay transfers={underWay} />
       <p class="note">{s('notes', { zone: timeZone })}</p>
     </>

@@ -1,9 +1,9 @@
 import { Tables } from '@bcos-ts/sdk'
 import { useState } from 'preact/hooks'
 import { Loading, PageTitle, Panel } from '../parts/layout.tsx'
+import { CursorPager, useCursors } from '../parts/pager.tsx'
 import { RowDialog } from '../parts/row-dialog.tsx'
 import { FilterForm, RowGrid } from '../parts/row-grid.tsx'
-import { Pager } from '../parts/table.tsx'
 import type { PageProps } from '../shell/page-props.ts'
 import { useChain } from '../state/chain.ts'
 import { csvHead, csvLine } from '../state/csv.ts'
@@ -54,10 +54,10 @@ interface RowsProps {
 function Rows({ source, columns }: RowsProps) {
   const t = useText()
   const [filter, setFilter] = useState<RowFilter>()
-  const [starts, setStarts] = useState<readonly string[]>([''])
+  const paging = useCursors()
   const [edited, setEdited] = useState<ShownRow | 'new'>()
   const mayChange = useMayWrite()
-  const position = starts.at(-1) ?? ''
+  const position = paging.cursor ?? ''
   const page = useAnswer(
     async () => ({ found: await readRows(source, position, { filter, count: PAGE }) }),
     [position, filter],
@@ -70,7 +70,7 @@ function Rows({ source, columns }: RowsProps) {
         columns={columns}
         onFilter={(chosen) => {
           setFilter(chosen)
-          setStarts([''])
+          paging.setCursors([])
         }}
       />
       <ComparisonNote filter={filter} />
@@ -94,13 +94,7 @@ function Rows({ source, columns }: RowsProps) {
           onEdit={mayChange ? setEdited : undefined}
         />
       )}
-      <Pager
-        label={source.name}
-        hasPrevious={starts.length > 1}
-        hasNext={next !== null}
-        onMove={(step) => setStarts(step === -1 ? starts.slice(0, -1) : [...starts, next ?? ''])}
-        text={t('pageNumber', { n: starts.length })}
-      />
+      <CursorPager label={source.name} {...{ paging, next }} />
       {edited !== undefined && (
         <RowDialog
           source={source}

@@ -3,7 +3,8 @@ import { withRefusalAsCode } from '@bcos-ts/sdk/internal'
 import { useState } from 'preact/hooks'
 import { Form, type FormValues } from '../parts/form.tsx'
 import { Field, Loading, PageTitle, Panel } from '../parts/layout.tsx'
-import { Pager, Table } from '../parts/table.tsx'
+import { CursorPager, useCursors } from '../parts/pager.tsx'
+import { ItemTable } from '../parts/table.tsx'
 import { outcomeOf, OutcomeText, useAction } from '../state/action.tsx'
 import { useChain } from '../state/chain.ts'
 import { useText } from '../state/language.ts'
@@ -30,39 +31,33 @@ export function TablesPage() {
 function TableList() {
   const t = useText()
   const { client, groupId } = useChain()
-  const [starts, setStarts] = useState<readonly string[]>([''])
-  const after = starts.at(-1) ?? ''
+  const paging = useCursors()
+  const after = paging.cursor ?? ''
   const answer = useAnswer(async () => ({ list: await listTables(client, after) }), [after])
   if (answer.value === undefined) return <Loading error={answer.error} />
   const { list } = answer.value
   if (list === undefined) return <p class="notice warning">{t('noTableList')}</p>
-  const move = (step: -1 | 1): void => {
-    setStarts(step === -1 ? starts.slice(0, -1) : [...starts, list.next ?? ''])
-  }
   return (
     <Panel>
-      <Table
+      <ItemTable
         label={t('tables')}
         empty={t('noTables')}
-        columns={[{ title: t('tableName') }, { title: t('keyField') }, { title: t('otherFields') }]}
-        rows={list.tables.map(({ name, keyField, valueFields }) => ({
-          key: name,
-          cells: [
-            <a key="name" href={linkTo(groupId, 'table', name)}>
-              <bdi>{name}</bdi>
-            </a>,
-            <bdi key="key">{keyField}</bdi>,
-            <bdi key="values">{valueFields.join(', ')}</bdi>,
+        items={list.tables}
+        keyOf={({ name }) => name}
+        columns={[
+          [
+            t('tableName'),
+            ({ name }) => (
+              <a href={linkTo(groupId, 'table', name)}>
+                <bdi>{name}</bdi>
+              </a>
+            ),
           ],
-        }))}
+          [t('keyField'), ({ keyField }) => <bdi>{keyField}</bdi>],
+          [t('otherFields'), ({ valueFields }) => <bdi>{valueFields.join(', ')}</bdi>],
+        ]}
       />
-      <Pager
-        label={t('tables')}
-        hasPrevious={starts.length > 1}
-        hasNext={list.next !== null}
-        onMove={move}
-        text={t('pageNumber', { n: starts.length })}
-      />
+      <CursorPager label={t('tables')} paging={paging} next={list.next} />
     </Panel>
   )
 }

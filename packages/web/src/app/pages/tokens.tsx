@@ -41,18 +41,22 @@ export function TokensPage() {
         query={client.index.tokens}
         filter={{ order: 'oldest' }}
         columns={[
-          { title: t('token') },
-          { title: t('tokenStandard'), kind: 'minor' },
-          { title: t('supply'), kind: 'number' },
-          { title: t('holdings'), kind: 'number' },
-          { title: t('payments'), kind: 'number' },
-        ]}
-        cells={({ address, standard, supply, balances, transfers, asset }) => [
-          <TokenLink key="token" address={address} asset={asset} />,
-          standardText(standard, t),
-          <Amount key="supply" token={address} amount={supply} asset={asset} />,
-          standard === 'hidden' ? t('amountHidden') : number(balances),
-          number(transfers),
+          [t('token'), ({ address, asset }) => <TokenLink address={address} asset={asset} />],
+          [t('tokenStandard'), ({ standard }) => standardText(standard, t), 'minor'],
+          [
+            t('supply'),
+            ({ address, supply, asset }) => (
+              <Amount token={address} amount={supply} asset={asset} />
+            ),
+            'number',
+          ],
+          [
+            t('holdings'),
+            ({ standard, balances }) =>
+              standard === 'hidden' ? t('amountHidden') : number(balances),
+            'number',
+          ],
+          [t('payments'), ({ transfers }) => number(transfers), 'number'],
         ]}
       />
       {probe?.status === 0 && <UnlockedPayments />}
@@ -96,8 +100,8 @@ function Token({ address }: { readonly address: string }) {
       <Panel>
         <Facts
           facts={[
-            [t('address'), <Copyable key="address" text={address} />],
-            [t('contract'), <AddressLink key="contract" address={address} />],
+            [t('address'), <Copyable text={address} />],
+            [t('contract'), <AddressLink address={address} />],
             [t('deployedBy'), creation ? <AddressLink address={creation.sender} /> : undefined],
             [t('tokenStandard'), token ? standardText(token.standard, t) : undefined],
             [t('tokenSymbol'), symbol && <bdi>{symbol}</bdi>],

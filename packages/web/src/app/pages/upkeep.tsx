@@ -97,13 +97,8 @@ function BackupFacts(state: BackupsAnswer) {
       {destination !== undefined && (
         <Facts
           facts={[
-            [b('lastBackup'), lastMs === undefined ? '—' : <Time key="last" ms={lastMs} />],
-            [
-              b('backupPlace'),
-              <span key="place" class="code">
-                {destination}
-              </span>,
-            ],
+            [b('lastBackup'), lastMs === undefined ? '—' : <Time ms={lastMs} />],
+            [b('backupPlace'), <span class="code">{destination}</span>],
             [b('backupPeriod'), b('minutes', { n: everyMinutes ?? 0 })],
           ]}
         />

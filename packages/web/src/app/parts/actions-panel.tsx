@@ -1,4 +1,5 @@
 import { useState } from 'preact/hooks'
+import type { ActionPage } from '../../server/action-log.ts'
 import { callServer } from '../net/server.ts'
 import { useTask } from '../state/action.tsx'
 import { csvHead, csvLine } from '../state/csv.ts'
@@ -7,23 +8,9 @@ import { type TextName, type Translate, useFormats, useText } from '../state/lan
 import { COMMAND_USER } from '../state/session.ts'
 import { useAnswer } from '../state/use-answer.ts'
 import { Loading, Panel } from './layout.tsx'
-import { Pager, Table } from './table.tsx'
+import { CursorPager, useCursors } from './pager.tsx'
+import { ItemTable } from './table.tsx'
 import { TaskOutcome } from './task-outcome.tsx'
-
-interface LoggedAction {
-  readonly time?: string
-  readonly user?: string | null
-  readonly role?: string | null
-  readonly address?: string
-  readonly action: string
-  readonly details?: Readonly<Record<string, string>>
-}
-
-interface ActionPage {
-  readonly actions: readonly LoggedAction[]
-  readonly next: number | null
-  readonly isStored: boolean
-}
 
 const NAMES: Readonly<Record<string, TextName>> = {
   addAlert: 'addAlert',
@@ -63,46 +50,34 @@ function userText(t: Translate, user: string | null | undefined) {
 export function ActionsPanel() {
   const t = useText()
   const formats = useFormats()
-  const [ends, setEnds] = useState<readonly number[]>([])
-  const { value: page, error } = useAnswer(() => pageBefore(ends.at(-1)), [ends])
-  const next = page?.next ?? null
+  const paging = useCursors<number>()
+  const { value: page, error } = useAnswer(() => pageBefore(paging.cursor), [paging.cursor])
   return (
     <Panel title={t('actionLog')} actions={<ExportButton />}>
       {page?.isStored === false && <p class="notice warning">{t('settingsNotStored')}</p>}
       <Loading error={error} isQuiet={page !== undefined} />
       <div class="action-log">
-        <Table
+        <ItemTable
           label={t('actionLog')}
+          items={page?.actions ?? []}
           columns={[
-            { title: t('time') },
-            { title: t('logUser') },
-            { title: t('logAction') },
-            { title: t('logDetails') },
-            { title: t('logAddress'), kind: 'minor' },
-          ]}
-          rows={(page?.actions ?? []).map(({ time, user, action, details = {}, address }, key) => ({
-            key,
-            cells: [
-              time && formats.time(Date.parse(time)),
-              <bdi key="user">{userText(t, user)}</bdi>,
-              actionText(t, action),
-              Object.entries(details).map(([name, value]) => (
-                <div key={name} class="code">
-                  {name}: <bdi>{value}</bdi>
-                </div>
-              )),
-              address,
+            [t('time'), ({ time }) => time && formats.time(Date.parse(time))],
+            [t('logUser'), ({ user }) => <bdi>{userText(t, user)}</bdi>],
+            [t('logAction'), ({ action }) => actionText(t, action)],
+            [
+              t('logDetails'),
+              ({ details = {} }) =>
+                Object.entries(details).map(([name, value]) => (
+                  <div key={name} class="code">
+                    {name}: <bdi>{value}</bdi>
+                  </div>
+                )),
             ],
-          }))}
+            [t('logAddress'), ({ address }) => address, 'minor'],
+          ]}
         />
       </div>
-      <Pager
-        label={t('logPages')}
-        hasPrevious={ends.length > 0}
-        hasNext={next !== null}
-        onMove={(step) => setEnds(step === -1 ? ends.slice(0, -1) : [...ends, next ?? 0])}
-        text={t('pageNumber', { n: ends.length + 1 })}
-      />
+      <CursorPager label={t('logPages')} paging={paging} next={page?.next} />
     </Panel>
   )
 }

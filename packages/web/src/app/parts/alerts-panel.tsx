@@ -6,7 +6,7 @@ import { useText, WordingContext } from '../state/language.ts'
 import { useAnswer, usePeriodic } from '../state/use-answer.ts'
 import { Form, type FormValues } from './form.tsx'
 import { Badge, Field, Loading, Panel } from './layout.tsx'
-import { Table } from './table.tsx'
+import { ItemTable } from './table.tsx'
 import { TaskOutcome } from './task-outcome.tsx'
 
 const KINDS = ['stoppedGroup', 'offlineMember', 'expiringCertificate', 'waitingRequest'] as const
@@ -114,27 +114,18 @@ function AlertTable(props: {
   const t = useText()
   const { alerts } = props
   return (
-    <Table
+    <ItemTable
       label={t('alerts')}
       empty={t('noAlerts')}
+      items={alerts}
+      keyOf={(alert) => alert.name}
       columns={[
-        { title: t('alertName') },
-        { title: t('alertReceiver'), kind: 'minor' },
-        { title: t('alertKinds'), kind: 'minor' },
-        { title: t('state') },
-        { title: t('actions'), kind: 'action' },
+        [t('alertName'), (alert) => <bdi>{alert.name}</bdi>],
+        [t('alertReceiver'), (alert) => alert.host, 'minor'],
+        [t('alertKinds'), (alert) => <Kinds {...alert} />, 'minor'],
+        [t('state'), (alert) => <State {...alert} />],
+        [t('actions'), (alert) => <Actions name={alert.name} {...props} />, 'action'],
       ]}
-      rows={alerts.map((alert) => {
-        const { name } = alert
-        const cells = [
-          <bdi key="name">{name}</bdi>,
-          alert.host,
-          <Kinds key="kinds" {...alert} />,
-          <State key="state" {...alert} />,
-          <Actions key="actions" name={name} {...props} />,
-        ]
-        return { key: name, cells }
-      })}
     />
   )
 }

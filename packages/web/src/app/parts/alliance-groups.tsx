@@ -73,15 +73,11 @@ function Group({ group, view, decisions }: GroupProps) {
         facts={[
           [
             t('members'),
-            chain === undefined ? (
-              <Participants key="members" list={members} />
-            ) : (
-              <ChainNodes key="members" chain={chain} />
-            ),
+            chain === undefined ? <Participants list={members} /> : <ChainNodes chain={chain} />,
           ],
           [t('access'), protection && t(PROTECTIONS[protection])],
-          [t('notAnswered'), waiting.length > 0 && <Participants key="waiting" list={waiting} />],
-          [t('notJoined'), expected.length > 0 && <ExpectedList key="expected" list={expected} />],
+          [t('notAnswered'), waiting.length > 0 && <Participants list={waiting} />],
+          [t('notJoined'), expected.length > 0 && <ExpectedList list={expected} />],
           [t('regulatorName'), regulators.join(', ') || undefined],
         ]}
       />

@@ -6,7 +6,7 @@ import { linkTo } from '../state/route.ts'
 import { useRepeatedAnswer } from '../state/use-answer.ts'
 import { HISTORY_ZH } from '../texts/alliance.ts'
 import { Loading, Panel } from './layout.tsx'
-import { Pager, Table } from './table.tsx'
+import { ItemTable, Pager } from './table.tsx'
 
 const REFRESH_MS = 10_000
 const PAGE = 20
@@ -34,29 +34,23 @@ export function HistoryPanel({ view }: { readonly view: AllianceView }) {
     <Panel title={t('allianceHistory')}>
       <Loading error={error} isQuiet={value !== undefined} />
       {value !== undefined && (
-        <Table
+        <ItemTable
           label={t('allianceHistory')}
+          items={events.slice(page * PAGE, (page + 1) * PAGE)}
           columns={[
-            { title: t('time') },
-            { title: t('event') },
-            { title: t('block'), kind: 'number' },
-          ]}
-          rows={events.slice(page * PAGE, (page + 1) * PAGE).map((event, index) => ({
-            key: events.length - page * PAGE - index,
-            cells: [
-              time(event.timeMs),
-              <span key="text" class="wrapping">
-                {sentence(event)}
-              </span>,
-              event.block === undefined ? (
-                '—'
-              ) : (
-                <a key="block" href={linkTo(1, 'block', event.block)}>
-                  {number(event.block)}
-                </a>
-              ),
+            [t('time'), (event) => time(event.timeMs)],
+            [t('event'), (event) => <span class="wrapping">{sentence(event)}</span>],
+            [
+              t('block'),
+              (event) =>
+                event.block === undefined ? (
+                  '—'
+                ) : (
+                  <a href={linkTo(1, 'block', event.block)}>{number(event.block)}</a>
+                ),
+              'number',
             ],
-          }))}
+          ]}
         />
       )}
       <Pager

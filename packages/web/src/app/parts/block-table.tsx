@@ -1,33 +1,26 @@
 import type { BlockSummary } from '../state/blocks.ts'
 import { useFormats, useText } from '../state/language.ts'
 import { Ago, BlockLink, NodeLabel } from './references.tsx'
-import { Table } from './table.tsx'
+import { ItemTable } from './table.tsx'
 
 export function BlockTable({ blocks }: { readonly blocks: readonly BlockSummary[] }) {
   const t = useText()
   const { number } = useFormats()
   return (
-    <Table
+    <ItemTable
       label={t('blocks')}
+      items={blocks}
+      keyOf={({ header }) => header.number}
       columns={[
-        { title: t('number'), kind: 'number' },
-        { title: t('time') },
-        { title: t('transactions'), kind: 'number' },
-        { title: t('leader') },
-        { title: t('hash'), kind: 'minor' },
-      ]}
-      rows={blocks.map(({ header, transactionCount, leader }) => ({
-        key: header.number,
-        cells: [
-          <BlockLink key="number" number={header.number} />,
-          <Ago key="time" ms={Number(header.timestamp)} />,
-          number(transactionCount),
-          <NodeLabel key="leader" nodeId={header.number === 0 ? undefined : leader} />,
-          <span key="hash" class="code">
-            {header.hash.slice(0, 18)}…
-          </span>,
+        [t('number'), ({ header }) => <BlockLink number={header.number} />, 'number'],
+        [t('time'), ({ header }) => <Ago ms={Number(header.timestamp)} />],
+        [t('transactions'), ({ transactionCount }) => number(transactionCount), 'number'],
+        [
+          t('leader'),
+          ({ header, leader }) => <NodeLabel nodeId={header.number === 0 ? undefined : leader} />,
         ],
-      }))}
+        [t('hash'), ({ header }) => <span class="code">{header.hash.slice(0, 18)}…</span>, 'minor'],
+      ]}
     />
   )
 }

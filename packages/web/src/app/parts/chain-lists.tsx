@@ -24,13 +24,14 @@ import { useContract } from '../state/contracts.ts'
 import { functionName, withNativeNames } from '../state/decoding.ts'
 import { useHiddenDecimals } from '../state/hidden-assets.ts'
 import { useTokenDetails } from '../state/index-pages.ts'
-import { useFormats, useText } from '../state/language.ts'
+import { type Translate, useFormats, useText } from '../state/language.ts'
 import { linkTo } from '../state/route.ts'
 import { useTransfers, useUnlock } from '../state/unlock.tsx'
 import { IndexList } from './index-list.tsx'
 import { Badge } from './layout.tsx'
 import { AddressLink, BlockLink, shortText, TransactionLink } from './references.tsx'
 import { OutcomeBadge } from './status.tsx'
+import type { ItemColumn } from './table.tsx'
 
 const VALUE_MAX = 200
 
@@ -40,9 +41,10 @@ interface ListProps<TFilter> {
   readonly isOptional?: boolean
 }
 
-function firstCells({ transactionHash: hash, time }: ChainPosition) {
-  return [<TransactionLink key="hash" hash={hash} />, <Time key="time" ms={time} />]
-}
+const firstColumns = (t: Translate): readonly ItemColumn<ChainPosition>[] => [
+  [t('transaction'), ({ transactionHash }) => <TransactionLink hash={transactionHash} />],
+  [t('time'), ({ time }) => <Time ms={time} />],
+]
 
 export function TransactionList({ filter, title, isOptional }: ListProps<TransactionFilter>) {
   const chain = useChain()
@@ -54,32 +56,36 @@ export function TransactionList({ filter, title, isOptional }: ListProps<Transac
       query={chain.client.index.transactions}
       report={['transactions', (audit) => audit.transaction]}
       columns={[
-        { title: t('transaction') },
-        { title: t('time') },
-        { title: t('block'), kind: 'minor number' },
-        { title: t('partSigned') },
-        { title: t('contract') },
-        { title: t('calledFunction') },
-        { title: t('coinValue'), kind: 'minor number' },
-        { title: t('result') },
-      ]}
-      cells={(one) => [
-        ...firstCells(one),
-        <BlockLink key="block" number={one.blockNumber} />,
-        <AddressLink key="sender" address={one.sender} />,
-        one.contract === `0x${ZERO_ADDRESS}` || isHeartbeat(chain, one.sender, one.contract) ? (
-          '—'
-        ) : (
-          <AddressLink key="contract" address={one.contract} />
-        ),
-        <CalledFunction key="function" transaction={one} />,
-        (one.value ?? '0') !== '0' && (
-          <Amount key="value" token={`0x${BALANCES_ADDRESS}`} amount={one.value ?? '0'} />
-        ),
-        <span key="outcome">
-          <OutcomeBadge outcome={one.outcome} />
-          {one.hasUndoneWrites === true && <Badge>{t('undoneWrites')}</Badge>}
-        </span>,
+        ...firstColumns(t),
+        [t('block'), (one) => <BlockLink number={one.blockNumber} />, 'minor number'],
+        [t('partSigned'), (one) => <AddressLink address={one.sender} />],
+        [
+          t('contract'),
+          (one) =>
+            one.contract === `0x${ZERO_ADDRESS}` || isHeartbeat(chain, one.sender, one.contract) ? (
+              '—'
+            ) : (
+              <AddressLink address={one.contract} />
+            ),
+        ],
+        [t('calledFunction'), (one) => <CalledFunction transaction={one} />],
+        [
+          t('coinValue'),
+          (one) =>
+            (one.value ?? '0') !== '0' && (
+              <Amount token={`0x${BALANCES_ADDRESS}`} amount={one.value ?? '0'} />
+            ),
+          'minor number',
+        ],
+        [
+          t('result'),
+          (one) => (
+            <span>
+              <OutcomeBadge outcome={one.outcome} />
+              {one.hasUndoneWrites === true && <Badge>{t('undoneWrites')}</Badge>}
+            </span>
+          ),
+        ],
       ]}
     />
   )
@@ -119,32 +125,39 @@ export function TransferList(
       query={query}
       report={['payments', (audit) => audit.transfer]}
       columns={[
-        { title: t('transaction') },
-        { title: t('time') },
-        { title: t('payer') },
-        { title: t('payee') },
-        { title: t('tokenAmount'), kind: 'number' },
-        { title: t('token') },
-      ]}
-      cells={(one) => [
-        ...firstCells(one),
-        <span key="payer">
-          {party(one.from, t('minted'))}
-          {one.sender !== one.from && (
-            <small class="signer">
-              {t('partSigned')} <AddressLink address={one.sender} />
-            </small>
-          )}
-        </span>,
-        <span key="payee">
-          {party(one.to, t('burnt'))} {one.isFee === true && <Badge>{t('gasFee')}</Badge>}
-        </span>,
-        one.isAmountHidden === true ? (
-          t('amountHidden')
-        ) : (
-          <Amount key="amount" token={one.token} amount={one.amount} asset={one.asset} />
-        ),
-        <TokenLink key="token" address={one.token} id={one.tokenId} asset={one.asset} />,
+        ...firstColumns(t),
+        [
+          t('payer'),
+          (one) => (
+            <span>
+              {party(one.from, t('minted'))}
+              {one.sender !== one.from && (
+                <small class="signer">
+                  {t('partSigned')} <AddressLink address={one.sender} />
+                </small>
+              )}
+            </span>
+          ),
+        ],
+        [
+          t('payee'),
+          (one) => (
+            <span>
+              {party(one.to, t('burnt'))} {one.isFee === true && <Badge>{t('gasFee')}</Badge>}
+            </span>
+          ),
+        ],
+        [
+          t('tokenAmount'),
+          (one) =>
+            one.isAmountHidden === true ? (
+              t('amountHidden')
+            ) : (
+              <Amount token={one.token} amount={one.amount} asset={one.asset} />
+            ),
+          'number',
+        ],
+        [t('token'), (one) => <TokenLink address={one.token} id={one.tokenId} asset={one.asset} />],
       ]}
     />
   )
@@ -159,14 +172,9 @@ export function BalanceList({ filter, title, isOptional }: ListProps<BalanceFilt
       query={useChain().client.index.balances}
       report={['balances', (audit) => audit.balance]}
       columns={[
-        { title: t('holder') },
-        { title: t('tokenAmount'), kind: 'number' },
-        { title: t('token') },
-      ]}
-      cells={(one) => [
-        <AddressLink key="holder" address={one.holder} />,
-        <Amount key="amount" token={one.token} amount={one.amount} />,
-        <TokenLink key="token" address={one.token} id={one.tokenId} />,
+        [t('holder'), (one) => <AddressLink address={one.holder} />],
+        [t('tokenAmount'), (one) => <Amount token={one.token} amount={one.amount} />, 'number'],
+        [t('token'), (one) => <TokenLink address={one.token} id={one.tokenId} />],
       ]}
     />
   )
@@ -181,21 +189,18 @@ export function EventList({ filter, title, isOptional }: ListProps<EventFilter>)
       query={useChain().client.index.events}
       report={['events', (audit) => eventRows(audit, filter)]}
       columns={[
-        { title: t('transaction') },
-        { title: t('time') },
-        { title: t('contract') },
-        { title: t('event') },
-        { title: t('valueList') },
-      ]}
-      cells={(one) => [
-        <TransactionLink key="hash" hash={one.transactionHash} />,
-        <Time key="time" ms={one.time} />,
-        <AddressLink key="contract" address={one.contract} />,
-        <span key="event">
-          <EventName event={one} />
-          {one.hasUndoneWrites === true && <Badge>{t('undoneWrites')}</Badge>}
-        </span>,
-        <EventValues key="values" event={one} />,
+        ...firstColumns(t),
+        [t('contract'), (one) => <AddressLink address={one.contract} />],
+        [
+          t('event'),
+          (one) => (
+            <span>
+              <EventName event={one} />
+              {one.hasUndoneWrites === true && <Badge>{t('undoneWrites')}</Badge>}
+            </span>
+          ),
+        ],
+        [t('valueList'), (one) => <EventValues event={one} />],
       ]}
     />
   )

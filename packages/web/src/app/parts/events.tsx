@@ -1,11 +1,11 @@
 import type { ReceiptLog } from '@bcos-ts/sdk'
-import { useState } from 'preact/hooks'
 import { useChain } from '../state/chain.ts'
 import { useContract } from '../state/contracts.ts'
 import { decodeLog } from '../state/decoding.ts'
 import { useText } from '../state/language.ts'
+import { usePages } from './pager.tsx'
 import { AddressLink } from './references.tsx'
-import { Pager, Table } from './table.tsx'
+import { ItemTable } from './table.tsx'
 import { Bytes, InlineValues } from './values.tsx'
 
 const PAGE = 50
@@ -13,31 +13,19 @@ const PAGE = 50
 /** Events of a transaction, decoded where the contract or the event is known. */
 export function EventTable({ logs }: { readonly logs: readonly ReceiptLog[] }) {
   const t = useText()
-  const [from, setFrom] = useState(0)
+  const { shown, first, pager } = usePages(t('events'), logs, PAGE)
   return (
     <>
-      <Table
+      <ItemTable
         label={t('events')}
-        columns={[{ title: t('contract') }, { title: t('event') }]}
-        rows={logs.slice(from, from + PAGE).map((log, index) => ({
-          key: from + index,
-          cells: [
-            <AddressLink key="address" address={log.address} />,
-            <Event key="event" log={log} />,
-          ],
-        }))}
+        items={shown}
+        keyOf={(_, index) => first + index}
+        columns={[
+          [t('contract'), (log) => <AddressLink address={log.address} />],
+          [t('event'), (log) => <Event log={log} />],
+        ]}
       />
-      <Pager
-        label={t('events')}
-        hasPrevious={from > 0}
-        hasNext={from + PAGE < logs.length}
-        onMove={(step) => setFrom(from + step * PAGE)}
-        text={t('range', {
-          from: from + 1,
-          to: Math.min(logs.length, from + PAGE),
-          all: logs.length,
-        })}
-      />
+      {pager}
     </>
   )
 }

@@ -21,8 +21,9 @@ import { type KeyFile, useUnlock } from '../state/unlock.tsx'
 import { Amount } from './chain-lists.tsx'
 import { Form, type FormValues } from './form.tsx'
 import { Badge, Field, Loading, Panel } from './layout.tsx'
+import { usePages } from './pager.tsx'
 import { AddressLink, BlockLink } from './references.tsx'
-import { Pager, Table } from './table.tsx'
+import { ItemTable } from './table.tsx'
 
 const PAGE = 100
 
@@ -229,56 +230,42 @@ export function Records({
 }) {
   const t = useText()
   const { client } = useChain()
-  const [first, setFirst] = useState(0)
+  const { shown, pager } = usePages(t('hiddenPayments'), records, PAGE)
   const [error, setError] = useState<unknown>()
   return (
     <>
-      <Table
+      <ItemTable
         label={t('hiddenPayments')}
+        items={shown}
         columns={[
-          ...(hasNumbers ? [{ title: t('recordField') }] : []),
-          { title: t('block') },
-          { title: t('hiddenKind') },
-          { title: t('hiddenAmount'), kind: 'number' },
-          { title: t('hiddenAsset'), kind: 'minor' },
-          { title: t('from') },
-          { title: t('to') },
-          { title: t('hiddenDetail'), kind: 'minor' },
-        ]}
-        rows={records.slice(first, first + PAGE).map((one, key) => ({
-          key,
-          cells: [
-            ...(hasNumbers ? [one.index] : []),
-            <BlockLink key="block" number={one.blockNumber} />,
-            <Badge key="kind">{t(`${one.kind}Record`)}</Badge>,
-            one.isMovement !== false && (
-              <HiddenAmount key="amount" asset={one.asset} units={one.amount} />
-            ),
-            <bdi key="asset">{shownName(one.asset)}</bdi>,
-            BigInt(one.from) > 0n && <AddressLink key="from" address={one.from} />,
-            BigInt(one.to) > 0n && <AddressLink key="to" address={one.to} />,
-            (one.detail !== undefined || BigInt(one.memo) > 0n) && (
-              <bdi key="detail" class="code long">
-                <Detail record={one} /> {BigInt(one.memo) > 0n && one.memo}
-              </bdi>
-            ),
+          [t('recordField'), (one) => hasNumbers && one.index],
+          [t('block'), (one) => <BlockLink number={one.blockNumber} />],
+          [t('hiddenKind'), (one) => <Badge>{t(`${one.kind}Record`)}</Badge>],
+          [
+            t('hiddenAmount'),
+            (one) =>
+              one.isMovement !== false && <HiddenAmount asset={one.asset} units={one.amount} />,
+            'number',
           ],
-        }))}
+          [t('hiddenAsset'), (one) => <bdi>{shownName(one.asset)}</bdi>, 'minor'],
+          [t('from'), (one) => BigInt(one.from) > 0n && <AddressLink address={one.from} />],
+          [t('to'), (one) => BigInt(one.to) > 0n && <AddressLink address={one.to} />],
+          [
+            t('hiddenDetail'),
+            (one) =>
+              (one.detail !== undefined || BigInt(one.memo) > 0n) && (
+                <bdi class="code long">
+                  <Detail record={one} /> {BigInt(one.memo) > 0n && one.memo}
+                </bdi>
+              ),
+            'minor',
+          ],
+        ]}
       />
       {records.some(({ amount }) => amount === undefined) && (
         <p class="note">{t('hiddenUnread')}</p>
       )}
-      <Pager
-        label={t('hiddenPayments')}
-        hasPrevious={first > 0}
-        hasNext={first + PAGE < records.length}
-        onMove={(step) => setFirst(first + step * PAGE)}
-        text={t('range', {
-          from: first + 1,
-          to: Math.min(first + PAGE, records.length),
-          all: records.length,
-        })}
-      />
+      {pager}
       {records.length > 0 && (
         <button type="button" onClick={() => void saveCsv(client, records).catch(setError)}>
           {t('exportCsv')}

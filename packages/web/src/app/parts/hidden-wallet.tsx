@@ -25,7 +25,7 @@ import { Form, type FormValues } from './form.tsx'
 import { Backing, HiddenAmount, Records } from './hidden-payments.tsx'
 import { Badge, Facts, Field, Panel } from './layout.tsx'
 import { AddressLink } from './references.tsx'
-import { Table } from './table.tsx'
+import { ItemTable } from './table.tsx'
 
 const WITHOUT_SETTLEMENT: readonly Act[] = ['show', 'open', 'collect', 'pay', 'withdraw']
 const FILES: ReadonlySet<ActField> = new Set(['priceKey', 'newKey', 'answer', 'change'])
@@ -186,33 +186,30 @@ function Account(props: NonNullable<ActResult['account']> & { readonly asset: st
       {balance.isPaused === true && <p class="notice warning">{t('walletPaused')}</p>}
       <Backing backing={backing} />
       {waiting.length > 0 && (
-        <Table
+        <ItemTable
           label={t('offerRecord')}
+          items={waiting}
+          keyOf={({ id }) => id}
           columns={[
-            { title: t('offerField') },
-            { title: t('hiddenAmount'), kind: 'number' },
-            { title: t('from') },
-            { title: t('to') },
-            { title: t('walletExpires') },
-            { title: t('hiddenDetail'), kind: 'minor' },
-          ]}
-          rows={waiting.map(({ id, amount, from, to, state, expiresAt, contract, call }) => ({
-            key: id,
-            cells: [
-              <span key="id" class="code long">
-                {id}
-              </span>,
-              money(amount),
-              <AddressLink key="from" address={from} />,
-              <AddressLink key="to" address={to} />,
-              state === 'open' && expiresAt > systemClock.nowMs() ? (
-                time(expiresAt)
-              ) : (
-                <Badge key="state">{t('walletLapsed')}</Badge>
-              ),
-              <bdi key="call" class="code long">{`${contract}.${call}`}</bdi>,
+            [t('offerField'), ({ id }) => <span class="code long">{id}</span>],
+            [t('hiddenAmount'), ({ amount }) => money(amount), 'number'],
+            [t('from'), ({ from }) => <AddressLink address={from} />],
+            [t('to'), ({ to }) => <AddressLink address={to} />],
+            [
+              t('walletExpires'),
+              ({ state, expiresAt }) =>
+                state === 'open' && expiresAt > systemClock.nowMs() ? (
+                  time(expiresAt)
+                ) : (
+                  <Badge>{t('walletLapsed')}</Badge>
+                ),
             ],
-          }))}
+            [
+              t('hiddenDetail'),
+              ({ contract, call }) => <bdi class="code long">{`${contract}.${call}`}</bdi>,
+              'minor',
+            ],
+          ]}
         />
       )}
       <Records records={history.map(withKind)} hasNumbers />

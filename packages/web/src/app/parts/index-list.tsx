@@ -26,7 +26,7 @@ import { ownersOf } from '../state/names.ts'
 import { useRepeatedAnswer } from '../state/use-answer.ts'
 import { GapNotices } from './gap-notices.tsx'
 import { Loading, Panel } from './layout.tsx'
-import { type Column, Pager, Table } from './table.tsx'
+import { type ItemColumn, ItemTable, Pager } from './table.tsx'
 
 /** One event can have thousands of transfers. */
 const ROWS_MAX = 100
@@ -34,19 +34,11 @@ const STATUS_MS = 2000
 /** A browser holds the whole file in memory. */
 const EXPORT_LINES_MAX = 500_000
 
-/** Only the first items of a list, with a link to all of them. */
-export interface Preview {
-  readonly size: number
-  readonly empty: string
-  readonly link: ComponentChildren
-}
-
 interface ListProps<TFilter, T> {
   readonly title: string
   readonly query: Query<TFilter, T>
   readonly filter: NoInfer<TFilter>
-  readonly columns: readonly Column[]
-  readonly cells: (item: T) => readonly ComponentChildren[]
+  readonly columns: readonly ItemColumn<NoInfer<T>>[]
   /** The name of the exported file, and the line of an item in it. */
   readonly report?: readonly [
     name: string,
@@ -54,40 +46,29 @@ interface ListProps<TFilter, T> {
   ]
   /** Whether a list without items is left out. */
   readonly isOptional?: boolean | undefined
-  readonly preview?: Preview | undefined
 }
 
-export function IndexList<TFilter extends PageFilter, T>(props: ListProps<TFilter, T>) {
-  const { preview } = props
-  return preview === undefined ? <PagedList {...props} /> : <PreviewList {...props} {...preview} />
-}
-
-function PreviewList<TFilter extends PageFilter, T>(props: ListProps<TFilter, T> & Preview) {
-  const { title, query, filter, columns, cells, size, empty, link } = props
-  const { items, gaps, error, isSearching } = useIndexPages(query, filter, size)
-  if (isUnknownMethod(error)) return null
+/** Only the first items of a list, with a link to all of them. `children` is shown once there are items, or surely none. */
+export function PreviewPanel(props: {
+  readonly title: string
+  readonly link: ComponentChildren
+  readonly pages: IndexPages<unknown>
+  readonly children: ComponentChildren
+}) {
+  const { items, gaps, error, isSearching } = props.pages
+  const isLoading = items === undefined || (isSearching && items.length === 0)
   return (
-    <Panel title={title} actions={link}>
+    <Panel title={props.title} actions={props.link}>
       {/* Fees are no business, and a row says itself that its amount is hidden. */}
       <GapNotices gaps={gaps.filter(({ kind }) => kind !== 'fees' && kind !== 'hidden-amounts')} />
-      {items === undefined || (isSearching && items.length === 0) ? (
-        <Loading error={error} />
-      ) : (
-        <div class="index-list">
-          <Table
-            label={title}
-            {...{ columns, empty }}
-            rows={items.slice(0, size).map((item, key) => ({ key, cells: cells(item) }))}
-          />
-        </div>
-      )}
+      {isLoading ? <Loading error={error} /> : props.children}
     </Panel>
   )
 }
 
-function PagedList<TFilter extends PageFilter, T>(props: ListProps<TFilter, T>) {
+export function IndexList<TFilter extends PageFilter, T>(props: ListProps<TFilter, T>) {
   const t = useText()
-  const { title, query, filter, columns, cells, report, isOptional = false } = props
+  const { title, query, filter, columns, report, isOptional = false } = props
   const { items, gaps, error, isSearching, number, hasNext, move } = useIndexPages(query, filter)
   const hasItems = items !== undefined && items.length > 0
   const isEmpty = isSurelyEmpty({ items, gaps, number, error })
@@ -101,14 +82,12 @@ function PagedList<TFilter extends PageFilter, T>(props: ListProps<TFilter, T>) 
       <GapNotices gaps={gaps} />
       {(hasItems || (!isSearching && error === undefined)) && (
         <div class="index-list">
-          <Table
+          <ItemTable
             label={title}
             columns={columns}
             hasCards
             empty={t('nothingFound')}
-            rows={(items ?? [])
-              .slice(0, ROWS_MAX)
-              .map((item, key) => ({ key, cells: cells(item) }))}
+            items={(items ?? []).slice(0, ROWS_MAX)}
           />
         </div>
       )}

@@ -9,7 +9,7 @@ import { Form, type FormValues } from './form.tsx'
 import { Field, Panel } from './layout.tsx'
 import { QrCode } from './qr-code.tsx'
 import { Copyable } from './references.tsx'
-import { Table } from './table.tsx'
+import { ItemTable } from './table.tsx'
 
 const HOURS_DEFAULT = 24
 const HOURS_MAX = 8760
@@ -40,36 +40,34 @@ export function InvitationsPanel({ view, reload }: AlliancePartProps) {
   }
   return (
     <Panel title={t('invitations')}>
-      <Table
+      <ItemTable
         label={t('invitations')}
         empty={t('noInvitations')}
+        items={view.invitations}
+        keyOf={({ name, by, untilMs }) => `${name} ${by} ${untilMs}`}
         columns={[
-          { title: t('organisation') },
-          { title: t('invitedBy') },
-          { title: t('validUntil') },
-          { title: t('actions'), kind: 'action' },
-        ]}
-        rows={view.invitations.map(({ name, by, untilMs }) => ({
-          key: `${name} ${by} ${untilMs}`,
-          cells: [
-            <bdi key="name">{name}</bdi>,
-            <bdi key="by">{by}</bdi>,
-            time(untilMs),
-            by === view.self && (
-              <OnlyFor key="withdraw" least="administrator">
-                <button
-                  type="button"
-                  class="small"
-                  aria-label={t('withdrawOf', { name })}
-                  disabled={task.isBusy}
-                  onClick={() => withdraw(name)}
-                >
-                  {t('withdrawInvitation')}
-                </button>
-              </OnlyFor>
-            ),
+          [t('organisation'), ({ name }) => <bdi>{name}</bdi>],
+          [t('invitedBy'), ({ by }) => <bdi>{by}</bdi>],
+          [t('validUntil'), ({ untilMs }) => time(untilMs)],
+          [
+            t('actions'),
+            ({ name, by }) =>
+              by === view.self && (
+                <OnlyFor least="administrator">
+                  <button
+                    type="button"
+                    class="small"
+                    aria-label={t('withdrawOf', { name })}
+                    disabled={task.isBusy}
+                    onClick={() => withdraw(name)}
+                  >
+                    {t('withdrawInvitation')}
+                  </button>
+                </OnlyFor>
+              ),
+            'action',
           ],
-        }))}
+        ]}
       />
       <OnlyForVoters view={view}>
         <InvitationForm

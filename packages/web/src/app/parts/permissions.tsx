@@ -10,7 +10,7 @@ import { useAnswer } from '../state/use-answer.ts'
 import { Form } from './form.tsx'
 import { Field, Loading, Panel } from './layout.tsx'
 import { AddressLink } from './references.tsx'
-import { Table } from './table.tsx'
+import { ItemTable } from './table.tsx'
 
 /** The vote counts, or has counted before. */
 const VOTE_COUNTED: ReadonlySet<number> = new Set([-54_000, -54_001])
@@ -133,33 +133,31 @@ function MemberTable(props: {
   const mayGrant = useMayGrant()
   const { members, title, isBusy, onRevoke } = props
   return (
-    <Table
+    <ItemTable
       label={t(title)}
       empty={t('noMembers')}
+      items={members}
+      keyOf={({ address }) => address}
       columns={[
-        { title: t('address') },
-        { title: t('sinceBlock'), kind: 'number' },
-        { title: t('actions'), kind: 'action' },
-      ]}
-      rows={members.map(({ address, enableNumber }) => ({
-        key: address,
-        cells: [
-          <AddressLink key="address" address={address} />,
-          number(enableNumber),
-          mayGrant && (
-            <button
-              key="revoke"
-              type="button"
-              class="small"
-              disabled={isBusy}
-              aria-label={`${t('revoke')} ${address}`}
-              onClick={() => onRevoke(address)}
-            >
-              {t('revoke')}
-            </button>
-          ),
+        [t('address'), ({ address }) => <AddressLink address={address} />],
+        [t('sinceBlock'), ({ enableNumber }) => number(enableNumber), 'number'],
+        [
+          t('actions'),
+          ({ address }) =>
+            mayGrant && (
+              <button
+                type="button"
+                class="small"
+                disabled={isBusy}
+                aria-label={`${t('revoke')} ${address}`}
+                onClick={() => onRevoke(address)}
+              >
+                {t('revoke')}
+              </button>
+            ),
+          'action',
         ],
-      }))}
+      ]}
     />
   )
 }

@@ -1,12 +1,12 @@
 import type { ClosedGroup } from '@bcos-ts/protocol/internal'
-import { useState } from 'preact/hooks'
 import { useChain } from '../state/chain.ts'
 import { useAccountRight } from '../state/closed-group.ts'
 import { useText } from '../state/language.ts'
 import { ownersOf } from '../state/names.ts'
 import { Badge, Panel } from './layout.tsx'
+import { usePages } from './pager.tsx'
 import { AddressLink, Copyable } from './references.tsx'
-import { Pager, Table } from './table.tsx'
+import { ItemTable } from './table.tsx'
 
 const PAGE = 25
 const RIGHTS = { none: 'rightNone', write: 'rightWrite', vote: 'rightVote' } as const
@@ -15,42 +15,34 @@ const RIGHTS = { none: 'rightNone', write: 'rightWrite', vote: 'rightVote' } as 
 export function RegisteredAccountsPanel({ closed }: { readonly closed: ClosedGroup | null }) {
   const t = useText()
   const chain = useChain()
-  const [from, setFrom] = useState(0)
   const all = [...ownersOf(chain)]
+  const { shown, pager } = usePages(t('registeredAccounts'), all, PAGE)
   const former = chain.names.organisations.filter(({ isFormer }) => isFormer)
   if (all.length === 0) return null
   return (
     <Panel title={t('registeredAccounts')}>
-      <Table
+      <ItemTable
         label={t('registeredAccounts')}
+        items={shown}
+        keyOf={([address]) => address}
         columns={[
-          { title: t('account') },
-          { title: t('address'), kind: 'minor' },
-          { title: t('accountRight') },
-        ]}
-        rows={all.slice(from, from + PAGE).map(([address, { names }]) => ({
-          key: address,
-          cells: [
-            <span key="account">
-              <AddressLink address={address} />{' '}
-              {former.some(({ name }) => name === names[0]) && <Badge>{t('formerMember')}</Badge>}
-            </span>,
-            <Copyable key="address" text={address} />,
-            closed !== null && <Right key="right" group={closed} address={address} />,
+          [
+            t('account'),
+            ([address, { names }]) => (
+              <span>
+                <AddressLink address={address} />{' '}
+                {former.some(({ name }) => name === names[0]) && <Badge>{t('formerMember')}</Badge>}
+              </span>
+            ),
           ],
-        }))}
+          [t('address'), ([address]) => <Copyable text={address} />, 'minor'],
+          [
+            t('accountRight'),
+            ([address]) => closed !== null && <Right group={closed} address={address} />,
+          ],
+        ]}
       />
-      <Pager
-        label={t('registeredAccounts')}
-        hasPrevious={from > 0}
-        hasNext={from + PAGE < all.length}
-        onMove={(step) => setFrom(from + step * PAGE)}
-        text={t('range', {
-          from: from + 1,
-          to: Math.min(all.length, from + PAGE),
-          all: all.length,
-        })}
-      />
+      {pager}
     </Panel>
   )
 }

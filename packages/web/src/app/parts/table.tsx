@@ -4,7 +4,7 @@ import { useText } from '../state/language.ts'
 export interface Column {
   readonly title: string
   /** `number`: aligned to the right. `minor`: hidden on narrow screens. `action`: buttons, whose title is not shown. */
-  readonly kind?: 'number' | 'minor' | 'minor number' | 'action'
+  readonly kind?: 'number' | 'minor' | 'minor number' | 'action' | undefined
 }
 
 export interface Row {
@@ -64,6 +64,30 @@ export function Table(props: {
         </tbody>
       </table>
     </div>
+  )
+}
+
+export type ItemColumn<T> = readonly [
+  title: string,
+  cellOf: (item: T) => ComponentChildren,
+  kind?: Column['kind'],
+]
+
+/** A table with a row for each item, in which each column says what it shows of one. By default, a row has its position as its key. */
+export function ItemTable<T>(
+  props: Omit<Parameters<typeof Table>[0], 'columns' | 'rows'> & {
+    readonly items: readonly T[]
+    readonly keyOf?: (item: T, at: number) => Row['key']
+    readonly columns: readonly ItemColumn<NoInfer<T>>[]
+  },
+) {
+  const { items, keyOf = (_, at) => at, columns, ...others } = props
+  const rows = items.map((item, at) => ({
+    key: keyOf(item, at),
+    cells: columns.map(([, cellOf]) => cellOf(item)),
+  }))
+  return (
+    <Table {...others} columns={columns.map(([title, , kind]) => ({ title, kind }))} rows={rows} />
   )
 }
 

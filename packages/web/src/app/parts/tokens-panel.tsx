@@ -5,7 +5,7 @@ import { useText } from '../state/language.ts'
 import { useAnswer } from '../state/use-answer.ts'
 import { Form, type FormValues } from './form.tsx'
 import { Field, Loading, Panel } from './layout.tsx'
-import { Table } from './table.tsx'
+import { ItemTable } from './table.tsx'
 import { TaskOutcome } from './task-outcome.tsx'
 
 const ROLES = ['application', 'clerk', 'auditor'] as const
@@ -88,43 +88,43 @@ export function TokensPanel({ onChange }: { readonly onChange: () => void }) {
 function TokenTable({ tokens, send }: { readonly tokens: readonly Token[]; readonly send: Send }) {
   const t = useText()
   return (
-    <Table
+    <ItemTable
       label={t('apiTokens')}
       empty={t('noApiTokens')}
+      items={tokens}
+      keyOf={({ name }) => name}
       columns={[
-        { title: t('apiTokenName') },
-        { title: t('role') },
-        { title: t('actions'), kind: 'action' },
-      ]}
-      rows={tokens.map(({ name, role }) => ({
-        key: name,
-        cells: [
-          <bdi key="name">{name}</bdi>,
-          t(`${role}User`),
-          <span key="actions" class="buttons">
-            <button
-              type="button"
-              class="small"
-              aria-label={`${t('renewApiToken')} ${name}`}
-              onClick={() =>
-                confirm(t('renewApiTokenQuestion', { name })) && void send('renew', name)
-              }
-            >
-              {t('renewApiToken')}
-            </button>
-            <button
-              type="button"
-              class="small danger"
-              aria-label={`${t('remove')} ${name}`}
-              onClick={() =>
-                confirm(t('removeApiTokenQuestion', { name })) && void send('remove', name)
-              }
-            >
-              {t('remove')}
-            </button>
-          </span>,
+        [t('apiTokenName'), ({ name }) => <bdi>{name}</bdi>],
+        [t('role'), ({ role }) => t(`${role}User`)],
+        [
+          t('actions'),
+          ({ name }) => (
+            <span class="buttons">
+              <button
+                type="button"
+                class="small"
+                aria-label={`${t('renewApiToken')} ${name}`}
+                onClick={() =>
+                  confirm(t('renewApiTokenQuestion', { name })) && void send('renew', name)
+                }
+              >
+                {t('renewApiToken')}
+              </button>
+              <button
+                type="button"
+                class="small danger"
+                aria-label={`${t('remove')} ${name}`}
+                onClick={() =>
+                  confirm(t('removeApiTokenQuestion', { name })) && void send('remove', name)
+                }
+              >
+                {t('remove')}
+              </button>
+            </span>
+          ),
+          'action',
         ],
-      }))}
+      ]}
     />
   )
 }

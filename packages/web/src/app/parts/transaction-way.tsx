@@ -12,7 +12,7 @@ import {
 import { useAnswer, usePeriodic } from '../state/use-answer.ts'
 import { Panel } from './layout.tsx'
 import { NodeLabel } from './references.tsx'
-import { Table } from './table.tsx'
+import { type ItemColumn, ItemTable } from './table.tsx'
 
 const REFRESH_MS = 2000
 const STAGES: readonly Stage[] = ['inPool', 'inExecution', 'inVote']
@@ -62,23 +62,20 @@ function WayTable({ way: { nodes, lengthMs } }: { readonly way: Way }) {
     return bar === undefined ? '—' : `${number(bar.fromMs, 1)} – ${number(bar.toMs, 1)}`
   }
   return (
-    <Table
+    <ItemTable
       label={t('wayText')}
+      items={nodes}
+      keyOf={({ nodeId }) => nodeId}
       columns={[
-        { title: t('node') },
-        { title: t('receivedFrom') },
-        ...STAGES.map((stage) => ({ title: `${t(stage)} (ms)`, kind: 'number' as const })),
-        { title: t('picture') },
+        [t('node'), ({ nodeId }) => <NodeLabel nodeId={nodeId} />],
+        [t('receivedFrom'), (node) => <Sender node={node} />],
+        ...STAGES.map((stage): ItemColumn<NodeWay> => [
+          `${t(stage)} (ms)`,
+          (node) => rangeOf(node, stage),
+          'number',
+        ]),
+        [t('picture'), ({ bars }) => <Bars {...{ bars, lengthMs }} />],
       ]}
-      rows={nodes.map((node) => ({
-        key: node.nodeId,
-        cells: [
-          <NodeLabel key="node" nodeId={node.nodeId} />,
-          <Sender key="from" node={node} />,
-          ...STAGES.map((stage) => rangeOf(node, stage)),
-          <Bars key="picture" bars={node.bars} lengthMs={lengthMs} />,
-        ],
-      }))}
     />
   )
 }

@@ -8,7 +8,7 @@ import { useAnswer } from '../state/use-answer.ts'
 import { Form, type FormValues } from './form.tsx'
 import { Field, Loading, Panel } from './layout.tsx'
 import { PasswordFields } from './password-fields.tsx'
-import { Table } from './table.tsx'
+import { ItemTable } from './table.tsx'
 import { TaskOutcome } from './task-outcome.tsx'
 
 /** Resolves with whether the server has made the change. */
@@ -106,13 +106,14 @@ function CompanyUsers() {
     <>
       <h3>{t('oidcUsers')}</h3>
       <p>{t('oidcUsersText')}</p>
-      <Table
+      <ItemTable
         label={t('oidcUsers')}
-        columns={[{ title: t('userName') }, { title: t('role') }]}
-        rows={users.map(({ name, role }) => ({
-          key: name,
-          cells: [<bdi key="name">{name}</bdi>, t(`${role}User`)],
-        }))}
+        items={users}
+        keyOf={({ name }) => name}
+        columns={[
+          [t('userName'), ({ name }) => <bdi>{name}</bdi>],
+          [t('role'), ({ role }) => t(`${role}User`)],
+        ]}
       />
     </>
   )
@@ -155,50 +156,54 @@ function UserTable(props: {
   const t = useText()
   const { users, change, onPassword } = props
   return (
-    <Table
+    <ItemTable
       label={t('consoleUsers')}
+      items={users}
+      keyOf={({ name }) => name}
       columns={[
-        { title: t('userName') },
-        { title: t('role') },
-        { title: t('actions'), kind: 'action' },
-      ]}
-      rows={users.map(({ name, role }) => ({
-        key: name,
-        cells: [
-          <bdi key="name">{name}</bdi>,
-          <select
-            key="role"
-            aria-label={`${t('role')} ${name}`}
-            value={role}
-            onChange={({ currentTarget }) =>
-              void change({ change: 'role', name, role: currentTarget.value })
-            }
-          >
-            <RoleOptions />
-          </select>,
-          <span key="actions" class="buttons">
-            <button
-              type="button"
-              class="small"
-              aria-label={t('passwordOf', { name })}
-              onClick={() => onPassword(name)}
-            >
-              {t('newPassword')}
-            </button>
-            <button
-              type="button"
-              class="small danger"
-              aria-label={`${t('remove')} ${name}`}
-              onClick={() =>
-                confirm(t('removeUserQuestion', { name })) &&
-                void change({ change: 'remove', name })
+        [t('userName'), ({ name }) => <bdi>{name}</bdi>],
+        [
+          t('role'),
+          ({ name, role }) => (
+            <select
+              aria-label={`${t('role')} ${name}`}
+              value={role}
+              onChange={({ currentTarget }) =>
+                void change({ change: 'role', name, role: currentTarget.value })
               }
             >
-              {t('remove')}
-            </button>
-          </span>,
+              <RoleOptions />
+            </select>
+          ),
         ],
-      }))}
+        [
+          t('actions'),
+          ({ name }) => (
+            <span class="buttons">
+              <button
+                type="button"
+                class="small"
+                aria-label={t('passwordOf', { name })}
+                onClick={() => onPassword(name)}
+              >
+                {t('newPassword')}
+              </button>
+              <button
+                type="button"
+                class="small danger"
+                aria-label={`${t('remove')} ${name}`}
+                onClick={() =>
+                  confirm(t('removeUserQuestion', { name })) &&
+                  void change({ change: 'remove', name })
+                }
+              >
+                {t('remove')}
+              </button>
+            </span>
+          ),
+          'action',
+        ],
+      ]}
     />
   )
 }

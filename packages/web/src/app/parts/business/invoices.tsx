@@ -10,7 +10,7 @@ import { useChain } from '../../state/chain.ts'
 import { ChangesContext, useService } from '../../state/service.ts'
 import { useRepeatedAnswer } from '../../state/use-answer.ts'
 import { Badge, Panel } from '../layout.tsx'
-import { Table } from '../table.tsx'
+import { ItemTable } from '../table.tsx'
 import { isOpenState } from './cause-text.ts'
 import { Waiting } from './cause.tsx'
 import { DocumentButton } from './document.tsx'
@@ -203,10 +203,17 @@ function Paid({ invoice: { paidAmount, waitingAmount, mentionedAmount, asset } }
   )
 }
 
-function State({ invoice: { state = 'unconfirmed', dueDate = today() } }: Props) {
+function Due({ invoice: { state = 'unconfirmed', dueDate } }: Props) {
   const { b } = useWords()
-  const isOverdue = state === 'confirmed' && dueDate < today()
-  return <Badge tone={isOverdue ? 'bad' : TONES[state]}>{b(isOverdue ? 'overdue' : state)}</Badge>
+  const isOverdue = state === 'confirmed' && dueDate !== undefined && dueDate < today()
+  return (
+    <>
+      <time>{dueDate}</time>
+      <div>
+        <Badge tone={isOverdue ? 'bad' : TONES[state]}>{b(isOverdue ? 'overdue' : state)}</Badge>
+      </div>
+    </>
+  )
 }
 
 /** Only the debtor knows what is paid. */
@@ -218,43 +225,39 @@ function InvoiceTable(props: {
   const { side, invoices, mayAct } = props
   const { b, money } = useWords()
   if (invoices.length === 0) return null
-  const cellsOf = (invoice: Receivable) => [
-    <Name key="name" invoice={invoice} />,
-    <Parties key="parties" invoice={invoice} />,
-    <>
-      <time>{invoice.dueDate}</time>
-      <div>
-        <State invoice={invoice} />
+  const isOwed = side === 'owed'
+  const actionsOf = (invoice: Receivable) =>
+    mayAct &&
+    isOpenState(invoice.state ?? 'unconfirmed') && (
+      <div class="list">
+        <InvoiceActions receivable={invoice} />
       </div>
-    </>,
+    )
+  const amountOf = (invoice: Receivable) =>
     invoice.amount === undefined ? (
       <div class="details">{b(invoice.hasTerms ? 'termsHidden' : 'owedAmount')}</div>
     ) : (
       money(invoice)
-    ),
-    side === 'owed' && <Paid invoice={invoice} />,
-    side === 'owed' && <strong>{invoice.openAmount && groupedAmount(invoice.openAmount)}</strong>,
-    mayAct && isOpenState(invoice.state ?? 'unconfirmed') && (
-      <div class="list">
-        <InvoiceActions receivable={invoice} />
-      </div>
-    ),
-  ]
+    )
+  const openOf = ({ openAmount }: Receivable) =>
+    isOwed && <strong>{openAmount && groupedAmount(openAmount)}</strong>
+  const parties = ({ owed: 'payTo', owned: 'debtor', other: 'parties' } as const)[side]
   return (
     <div class="invoices">
       <h3>{b(`side_${side}`)}</h3>
-      <Table
+      <ItemTable
         label={b(`side_${side}`)}
+        items={invoices}
+        keyOf={({ number }) => number}
         columns={[
-          { title: b('invoiceName') },
-          { title: b(({ owed: 'payTo', owned: 'debtor', other: 'parties' } as const)[side]) },
-          { title: b('dueDate') },
-          { title: b('amount'), kind: 'number' },
-          { title: b('paid'), kind: 'number' },
-          { title: b('open'), kind: 'number' },
-          { title: b('actions'), kind: 'action' },
+          [b('invoiceName'), (invoice) => <Name invoice={invoice} />],
+          [b(parties), (invoice) => <Parties invoice={invoice} />],
+          [b('dueDate'), (invoice) => <Due invoice={invoice} />],
+          [b('amount'), amountOf, 'number'],
+          [b('paid'), (invoice) => isOwed && <Paid invoice={invoice} />, 'number'],
+          [b('open'), openOf, 'number'],
+          [b('actions'), actionsOf, 'action'],
         ]}
-        rows={invoices.map((one) => ({ key: one.number, cells: cellsOf(one) }))}
       />
     </div>
   )

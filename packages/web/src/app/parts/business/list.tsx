@@ -1,49 +1,17 @@
 import { withoutBidi } from '@bcos-ts/common/internal'
 import type { Page } from '@bcos-ts/service/internal'
 import type { ComponentChildren } from 'preact'
-import { useState } from 'preact/hooks'
-import { useText } from '../../state/language.ts'
 import type { Answer } from '../../state/use-answer.ts'
 import { Panel } from '../layout.tsx'
-import { Pager } from '../table.tsx'
+import { CursorPager, type Cursors, useCursors } from '../pager.tsx'
 import { Cause, Waiting } from './cause.tsx'
 import { useWords } from './words.ts'
 
-interface Paging {
-  readonly query: { readonly limit: number; readonly cursor: string | undefined }
-  readonly cursors: readonly string[]
-  readonly setCursors: (cursors: readonly string[]) => void
-}
+export { CursorPager }
 
-export function usePaging(limit: number): Paging {
-  const [cursors, setCursors] = useState<readonly string[]>([])
-  return { query: { limit, cursor: cursors.at(-1) }, cursors, setCursors }
-}
-
-export function CursorPager(props: {
-  readonly label: string
-  readonly paging: Paging
-  readonly next: string | undefined
-}) {
-  const t = useText()
-  const {
-    label,
-    paging: { cursors, setCursors },
-    next,
-  } = props
-  const move = (step: -1 | 1): void => {
-    if (step < 0) setCursors(cursors.slice(0, -1))
-    else if (next !== undefined && !cursors.includes(next)) setCursors([...cursors, next])
-  }
-  return (
-    <Pager
-      label={label}
-      hasPrevious={cursors.length > 0}
-      hasNext={next !== undefined}
-      onMove={move}
-      text={t('pageNumber', { n: cursors.length + 1 })}
-    />
-  )
+export function usePaging(limit: number) {
+  const paging = useCursors()
+  return { ...paging, query: { limit, cursor: paging.cursor } }
 }
 
 /** What an answer of the service may lack. */
@@ -70,7 +38,7 @@ export function ListPanel<T>(props: {
   readonly title: string
   readonly answer: Pick<Answer<Page<T>>, 'value' | 'error' | 'isLoading'>
   readonly actions?: ComponentChildren
-  readonly paging?: Paging
+  readonly paging?: Cursors<string>
   readonly empty?: string
   readonly class?: string
   readonly row: (item: T) => ComponentChildren

@@ -8,7 +8,7 @@ import { differenceOf, sumsBy } from '../../state/amounts.ts'
 import { useChain } from '../../state/chain.ts'
 import { useService } from '../../state/service.ts'
 import { useAnswer } from '../../state/use-answer.ts'
-import { Table } from '../table.tsx'
+import { ItemTable } from '../table.tsx'
 import { Waiting } from './cause.tsx'
 import { useWords } from './words.ts'
 
@@ -42,23 +42,14 @@ export function ReceiversTable({ rows }: { readonly rows: readonly ListRow[] }) 
   const receivers = receiversOf(rows)
   if (receivers.length === 0) return null
   return (
-    <Table
+    <ItemTable
       label={b('byReceiver')}
+      items={receivers}
       columns={[
-        { title: b('receiver') },
-        { title: b('paymentCount'), kind: 'number' },
-        { title: b('amount'), kind: 'number' },
+        [b('receiver'), (one) => <bdi class="long">{exactParty(one.to)}</bdi>],
+        [b('paymentCount'), (one) => one.count, 'number'],
+        [b('amount'), (one) => money(one), 'number'],
       ]}
-      rows={receivers.map((one, key) => ({
-        key,
-        cells: [
-          <bdi key="to" class="long">
-            {exactParty(one.to)}
-          </bdi>,
-          one.count,
-          money(one),
-        ],
-      }))}
     />
   )
 }

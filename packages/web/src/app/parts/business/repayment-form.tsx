@@ -47,7 +47,7 @@ function Sums({ invoice }: { readonly invoice: Receivable }) {
         [b('paid'), part(invoice.paidAmount)],
         [b('waiting'), part(invoice.waitingAmount)],
         [b('mentioned'), part(invoice.mentionedAmount)],
-        [b('open'), <strong key="open">{money({ amount: openAmount, asset })}</strong>],
+        [b('open'), <strong>{money({ amount: openAmount, asset })}</strong>],
       ]}
     />
   )

@@ -33,21 +33,21 @@ export function ContractFacts(props: {
     <Panel>
       <Facts
         facts={[
-          [t('address'), <Copyable key="address" text={address} />],
+          [t('address'), <Copyable text={address} />],
           [t('code'), hasCode ? t('codeBytes', { n: code.length }) : !isNative && t('noCodeHere')],
           [
             t('state'),
             status && (
-              <Badge key="state" tone={isFrozen ? 'warning' : 'good'}>
+              <Badge tone={isFrozen ? 'warning' : 'good'}>
                 {t(isFrozen ? 'contractIsFrozen' : 'contractIsAvailable')}
               </Badge>
             ),
           ],
-          [t('nameAndAbi'), contract && <AbiOrigin key="origin" contract={contract} />],
+          [t('nameAndAbi'), contract && <AbiOrigin contract={contract} />],
           [
             t('publishedAt'),
             registration && (
-              <span key="at" class="list">
+              <span class="list">
                 {time(registration.time)}
                 <TransactionLink hash={registration.transactionHash} />
               </span>

@@ -6,8 +6,9 @@ import { useText } from '../../state/language.ts'
 import { linkTo } from '../../state/route.ts'
 import { useAnswer } from '../../state/use-answer.ts'
 import { Loading, Panel } from '../layout.tsx'
+import { CursorPager, useCursors } from '../pager.tsx'
 import { Ago } from '../references.tsx'
-import { Pager, Table } from '../table.tsx'
+import { ItemTable } from '../table.tsx'
 import { Publisher } from './origin.tsx'
 
 const PAGE = 10
@@ -17,10 +18,11 @@ export function PublishedList() {
   const t = useText()
   const { client, height } = useChain()
   const [name, setName] = useState('')
-  const [cursors, setCursors] = useState<readonly string[]>([])
+  const paging = useCursors()
+  const { cursor, setCursors } = paging
   const { value, error } = useAnswer(
-    () => client.index.contracts({ name: name || undefined, cursor: cursors.at(-1), limit: PAGE }),
-    [name, cursors, height],
+    () => client.index.contracts({ name: name || undefined, cursor, limit: PAGE }),
+    [name, cursor, height],
   )
   const search = (text: string): void => {
     setName(text.trim())
@@ -47,15 +49,7 @@ export function PublishedList() {
     >
       <Loading error={error} isQuiet={value !== undefined} />
       {value !== undefined && <ContractTable items={value.items} />}
-      <Pager
-        label={label}
-        hasPrevious={cursors.length > 0}
-        hasNext={typeof value?.next === 'string'}
-        onMove={(step) =>
-          setCursors(step < 0 ? cursors.slice(0, -1) : [...cursors, value?.next ?? ''])
-        }
-        text={t('pageNumber', { n: cursors.length + 1 })}
-      />
+      <CursorPager label={label} paging={paging} next={value?.next} />
     </Panel>
   )
 }
@@ -64,30 +58,25 @@ function ContractTable({ items }: { readonly items: readonly ContractRegistratio
   const t = useText()
   const { groupId } = useChain()
   return (
-    <Table
+    <ItemTable
       label={t('publishedContracts')}
       empty={t('noPublishedContracts')}
+      items={items}
+      keyOf={(one) => one.address}
       columns={[
-        { title: t('contractName') },
-        { title: t('address'), kind: 'minor' },
-        { title: t('publishedBy') },
-        { title: t('source'), kind: 'minor' },
-        { title: t('time'), kind: 'minor' },
-      ]}
-      rows={items.map((one) => ({
-        key: one.address,
-        cells: [
-          <a key="name" class="long" href={linkTo(groupId, 'contract', one.address)}>
-            <bdi>{one.name}</bdi>
-          </a>,
-          <span key="address" class="code">
-            {one.address}
-          </span>,
-          <Publisher key="by" registration={one} />,
-          one.hasSource ? t('sourceAttached') : '—',
-          <Ago key="time" ms={one.time} />,
+        [
+          t('contractName'),
+          (one) => (
+            <a class="long" href={linkTo(groupId, 'contract', one.address)}>
+              <bdi>{one.name}</bdi>
+            </a>
+          ),
         ],
-      }))}
+        [t('address'), (one) => <span class="code">{one.address}</span>, 'minor'],
+        [t('publishedBy'), (one) => <Publisher registration={one} />],
+        [t('source'), (one) => (one.hasSource ? t('sourceAttached') : '—'), 'minor'],
+        [t('time'), (one) => <Ago ms={one.time} />, 'minor'],
+      ]}
     />
   )
 }

@@ -91,7 +91,7 @@ function Proof(found: MatchingSource) {
   return (
     <Facts
       facts={[
-        [t('contract'), <LongText key="contract" text={`${found.unit}:${found.contract}`} />],
+        [t('contract'), <LongText text={`${found.unit}:${found.contract}`} />],
         [t('compilerName'), `Solidity ${found.compiler}`],
         [t('constructorName'), t(CREATIONS[found.creation])],
         [
@@ -106,7 +106,7 @@ function Proof(found: MatchingSource) {
         [
           t('linkedLibraries'),
           libraries.length > 0 && (
-            <div key="libraries" class="lines">
+            <div class="lines">
               {libraries.map(({ name, address }) => (
                 <span key={name}>
                   <bdi>{name}</bdi> <AddressLink address={address} />

@@ -33,15 +33,15 @@ export function Details({ position }: { readonly position: number }) {
       <Panel>
         <Facts
           facts={[
-            [t('document'), <Copyable key="id" text={id} />],
-            [t('documentHash'), <Copyable key="hash" text={found.hash} />],
-            [t('documentFrom'), <AddressLink key="from" address={found.sender} />],
-            [t('documentTo'), <Recipients key="to" recipients={found.recipients} />],
+            [t('document'), <Copyable text={id} />],
+            [t('documentHash'), <Copyable text={found.hash} />],
+            [t('documentFrom'), <AddressLink address={found.sender} />],
+            [t('documentTo'), <Recipients recipients={found.recipients} />],
             [t('time'), time(sentMs)],
-            [t('block'), <BlockLink key="block" number={found.block} />],
+            [t('block'), <BlockLink number={found.block} />],
             [t('documentKept'), keptUntilMs > sentMs && time(keptUntilMs)],
             [t('documentExpires'), expiresMs && time(expiresMs)],
-            [t('documentErasedIn'), erasedBlock && <BlockLink key="erased" number={erasedBlock} />],
+            [t('documentErasedIn'), erasedBlock && <BlockLink number={erasedBlock} />],
             [
               t('documentCopies'),
               erasure && t(erasure === 'retained' ? 'documentRetained' : 'documentAwaited'),

@@ -1,5 +1,4 @@
 import { csvParts, documentRows } from '@bcos-ts/sdk/internal/audit'
-import { useState } from 'preact/hooks'
 import { type Outcome, useTask } from '../../state/action.tsx'
 import { useChain } from '../../state/chain.ts'
 import { download } from '../../state/download.ts'
@@ -8,8 +7,9 @@ import { OnlyForWriters } from '../../state/rights.tsx'
 import { linkTo } from '../../state/route.ts'
 import { UnlockBar } from '../auditor-key.tsx'
 import { Loading, PageTitle, Panel } from '../layout.tsx'
+import { CursorPager, useCursors } from '../pager.tsx'
 import { AddressLink } from '../references.tsx'
-import { Pager, Table } from '../table.tsx'
+import { ItemTable } from '../table.tsx'
 import { TaskOutcome } from '../task-outcome.tsx'
 import { DocumentName } from './name.tsx'
 import { SendPanel } from './send.tsx'
@@ -21,8 +21,8 @@ export function List() {
   const t = useText()
   const { time } = useFormats()
   const { client, groupId, names } = useChain()
-  const [starts, setStarts] = useState<readonly number[]>([])
-  const { value: listed, error, reload } = useDocuments(starts.at(-1) ?? Infinity, PAGE)
+  const paging = useCursors<number>()
+  const { value: listed, error, reload } = useDocuments(paging.cursor ?? Infinity, PAGE)
   const task = useTask()
   if (listed === undefined) return <Loading error={error} />
   const older = listed.at(-1)?.position ?? 0
@@ -44,34 +44,29 @@ export function List() {
       <TaskOutcome task={task} />
       <Loading error={error} isQuiet />
       <Panel>
-        <Table
+        <ItemTable
           label={t('documentsPage')}
-          columns={(
-            ['document', 'time', 'documentFrom', 'documentTo', 'documentContent'] as const
-          ).map((name) => ({ title: t(name) }))}
-          rows={listed.map(({ id, position, sentMs, sender, recipients, copy }) => ({
-            key: id,
-            cells: [
-              <div key="id" class="document-cell">
-                <DocumentName id={id} copy={copy} />
-                <a href={linkTo(groupId, 'documents', position)}>
-                  {t('document')} {position}
-                </a>
-              </div>,
-              time(sentMs),
-              <AddressLink key="from" address={sender} />,
-              <Recipients key="to" recipients={recipients} />,
-              t(`copy_${copy}`),
+          items={listed}
+          keyOf={({ id }) => id}
+          columns={[
+            [
+              t('document'),
+              ({ id, position, copy }) => (
+                <div class="document-cell">
+                  <DocumentName id={id} copy={copy} />
+                  <a href={linkTo(groupId, 'documents', position)}>
+                    {t('document')} {position}
+                  </a>
+                </div>
+              ),
             ],
-          }))}
+            [t('time'), ({ sentMs }) => time(sentMs)],
+            [t('documentFrom'), ({ sender }) => <AddressLink address={sender} />],
+            [t('documentTo'), ({ recipients }) => <Recipients recipients={recipients} />],
+            [t('documentContent'), ({ copy }) => t(`copy_${copy}`)],
+          ]}
         />
-        <Pager
-          label={t('documentsPage')}
-          hasPrevious={starts.length > 0}
-          hasNext={older > 0}
-          onMove={(step) => setStarts(step === -1 ? starts.slice(0, -1) : [...starts, older])}
-          text={t('pageNumber', { n: starts.length + 1 })}
-        />
+        <CursorPager label={t('documentsPage')} paging={paging} next={older > 0 ? older : null} />
       </Panel>
       <OnlyForWriters>
         <SendPanel onSent={reload} />

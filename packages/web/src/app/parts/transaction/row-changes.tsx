@@ -1,10 +1,10 @@
 import type { TracedRow } from '@bcos-ts/protocol/internal/ports'
-import { useState } from 'preact/hooks'
 import { useChain } from '../../state/chain.ts'
 import { useText } from '../../state/language.ts'
 import { linkTo } from '../../state/route.ts'
 import { Badge } from '../layout.tsx'
-import { Pager, Table } from '../table.tsx'
+import { usePages } from '../pager.tsx'
+import { ItemTable } from '../table.tsx'
 import { LongText } from '../values.tsx'
 
 const PAGE = 25
@@ -12,32 +12,20 @@ const PAGE = 25
 /** Rows of tables before and after. Of a changed row, only the fields that differ. */
 export function RowChanges({ rows }: { readonly rows: readonly TracedRow[] }) {
   const t = useText()
-  const [from, setFrom] = useState(0)
+  const { shown, first, pager } = usePages(t('changedRows'), rows, PAGE)
   return (
     <>
-      <Table
+      <ItemTable
         label={t('changedRows')}
-        columns={[{ title: t('tableAndKey') }, { title: t('rowBefore') }, { title: t('rowAfter') }]}
-        rows={rows.slice(from, from + PAGE).map((row, index) => ({
-          key: from + index,
-          cells: [
-            <Place key="place" row={row} />,
-            <Fields key="before" shown={row.before} other={row.after} />,
-            <Fields key="after" shown={row.after} other={row.before} />,
-          ],
-        }))}
+        items={shown}
+        keyOf={(_, index) => first + index}
+        columns={[
+          [t('tableAndKey'), (row) => <Place row={row} />],
+          [t('rowBefore'), (row) => <Fields shown={row.before} other={row.after} />],
+          [t('rowAfter'), (row) => <Fields shown={row.after} other={row.before} />],
+        ]}
       />
-      <Pager
-        label={t('changedRows')}
-        hasPrevious={from > 0}
-        hasNext={from + PAGE < rows.length}
-        onMove={(step) => setFrom(from + step * PAGE)}
-        text={t('range', {
-          from: from + 1,
-          to: Math.min(rows.length, from + PAGE),
-          all: rows.length,
-        })}
-      />
+      {pager}
     </>
   )
 }

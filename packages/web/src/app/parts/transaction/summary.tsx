@@ -29,25 +29,25 @@ export function Summary({ transaction, receipt, timeMs }: FoundTransaction) {
       <Panel title={t('result')}>
         <Facts
           facts={[
-            [t('state'), <StatusBadge key="status" receipt={receipt} />],
+            [t('state'), <StatusBadge receipt={receipt} />],
             [
               t('time'),
-              <time key="time" dateTime={date.toJSON()} title={date.toJSON()}>
+              <time dateTime={date.toJSON()} title={date.toJSON()}>
                 {time(timeMs)}
               </time>,
             ],
-            [t('hash'), <Copyable key="hash" text={transaction.hash} />],
-            [t('block'), <BlockLink key="block" number={receipt.blockNumber} />],
-            [t('from'), <AddressLink key="from" address={transaction.from} />],
+            [t('hash'), <Copyable text={transaction.hash} />],
+            [t('block'), <BlockLink number={receipt.blockNumber} />],
+            [t('from'), <AddressLink address={transaction.from} />],
             [
               t(isCreation ? 'createdContract' : 'to'),
-              to !== NO_ADDRESS && <AddressLink key="to" address={to} />,
+              to !== NO_ADDRESS && <AddressLink address={to} />,
             ],
             [t('transactionPurpose'), isHeartbeat && t('heartbeat')],
             [
               t('publishes'),
               published && (
-                <bdi key="name">
+                <bdi>
                   {t(published.source === undefined ? 'publishesAbi' : 'publishesSource', {
                     name: published.name,
                   })}
