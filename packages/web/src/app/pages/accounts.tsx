@@ -1,5 +1,6 @@
 import { useState } from 'preact/hooks'
 import { ExportKeyDialog } from '../parts/export-key-dialog.tsx'
+import { RowButton } from '../parts/form.tsx'
 import { Loading, PageTitle, Panel } from '../parts/layout.tsx'
 import { NewKeyForm } from '../parts/new-key-form.tsx'
 import { PermissionsPanel } from '../parts/permissions.tsx'
@@ -42,6 +43,10 @@ function KeysPanel() {
   const maySign = useMayWrite()
   const keys = storedKeys(suite.name)
   if (!maySign && keys.length === 0) return null
+  const remove = (key: StoredKey): void => {
+    removeKey(key)
+    setChanges((before) => before + 1)
+  }
   return (
     <Panel title={t('keysHere')}>
       <p>{t('keysText')}</p>
@@ -59,27 +64,19 @@ function KeysPanel() {
             t('actions'),
             (key) => (
               <span class="buttons">
-                <button
-                  type="button"
-                  class="small"
-                  aria-label={t('exportKeyOf', { name: key.name })}
+                <RowButton
+                  text={t('exportKey')}
+                  label={t('exportKeyOf', { name: key.name })}
                   onClick={() => setExported(key)}
-                >
-                  {t('exportKey')}
-                </button>
-                <button
-                  type="button"
-                  class="small danger"
-                  aria-label={`${t('remove')} ${key.name}`}
-                  onClick={() => {
-                    // A key without a copy is lost for ever.
-                    if (!confirm(t('removeKeyQuestion', { name: key.name }))) return
-                    removeKey(key)
-                    setChanges((before) => before + 1)
-                  }}
-                >
-                  {t('remove')}
-                </button>
+                />
+                {/* A key without a copy is lost for ever. */}
+                <RowButton
+                  text={t('remove')}
+                  name={key.name}
+                  question={t('removeKeyQuestion', { name: key.name })}
+                  isDanger
+                  onClick={() => remove(key)}
+                />
               </span>
             ),
             'action',

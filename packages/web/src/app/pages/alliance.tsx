@@ -6,17 +6,16 @@ import { AllianceGroupsPanel } from '../parts/alliance-groups.tsx'
 import { HistoryPanel } from '../parts/alliance-history.tsx'
 import {
   type AlliancePartProps,
-  type Decisions,
   Names,
   OnlyForVoters,
   useDecisions,
 } from '../parts/alliance-part.tsx'
-import { Form, type FormValues } from '../parts/form.tsx'
+import { Form, type FormValues, InputField, RowButton, TaskButton } from '../parts/form.tsx'
 import { InvitationsPanel } from '../parts/invitations.tsx'
 import { Badge, Facts, Field, Loading, PageTitle, Panel } from '../parts/layout.tsx'
 import { MemberKind } from '../parts/member-kind.tsx'
 import { ItemTable } from '../parts/table.tsx'
-import { OutcomeText } from '../state/action.tsx'
+import { OutcomeText, type Task } from '../state/action.tsx'
 import { useChain } from '../state/chain.ts'
 import { useText } from '../state/language.ts'
 import { isAboutOwnKey, isVoter } from '../state/open-decisions.ts'
@@ -25,7 +24,7 @@ import { OnlyFor } from '../state/role.tsx'
 /** The alliance as the organisation of this node sees it, and what it can decide. */
 export function AlliancePage() {
   const t = useText()
-  const { value: view, error, reload } = useChain().allianceView
+  const { value: view, error } = useChain().allianceView
   return (
     <>
       <PageTitle title={t('alliance')}>
@@ -40,10 +39,10 @@ export function AlliancePage() {
           {view.groups.map(({ name, chain }) => (
             <GroupTrouble key={name} {...{ name, chain }} />
           ))}
-          <RequestsPanel {...{ view, reload }} />
-          <MembersPanel {...{ view, reload }} />
-          <InvitationsPanel {...{ view, reload }} />
-          <AllianceGroupsPanel {...{ view, reload }} />
+          <RequestsPanel view={view} />
+          <MembersPanel view={view} />
+          <InvitationsPanel view={view} />
+          <AllianceGroupsPanel view={view} />
           <HistoryPanel view={view} />
         </>
       )}
@@ -51,9 +50,9 @@ export function AlliancePage() {
   )
 }
 
-function MembersPanel({ view, reload }: AlliancePartProps) {
+function MembersPanel({ view }: AlliancePartProps) {
   const t = useText()
-  const decisions = useDecisions({ reload })
+  const task = useDecisions()
   return (
     <Panel title={t('members')}>
       <ItemTable
@@ -73,7 +72,7 @@ function MembersPanel({ view, reload }: AlliancePartProps) {
               ),
             'minor',
           ],
-          [t('certificate'), (member) => <Certificate {...{ member, view, decisions }} />],
+          [t('certificate'), (member) => <Certificate {...{ member, view, task }} />],
         ]}
       />
       <OnlyFor least="administrator">
@@ -82,19 +81,17 @@ function MembersPanel({ view, reload }: AlliancePartProps) {
           <Form
             class="row"
             onSend={({ text }) =>
-              decisions.decide(() => alliance.rename({ displayName: text('displayName') }))
+              task.run(() => alliance.rename({ displayName: text('displayName') }))
             }
           >
             <Field label={t('displayName')} hint={t('displayNameHint')}>
               <input name="displayName" autoComplete="organization" />
             </Field>
-            <button type="submit" disabled={decisions.task.isBusy}>
-              {t('change')}
-            </button>
+            <TaskButton task={task} text={t('change')} />
           </Form>
         </details>
       </OnlyFor>
-      <OutcomeText action={decisions.task} />
+      <OutcomeText action={task} />
     </Panel>
   )
 }
@@ -147,15 +144,11 @@ function MemberNodes({ member }: { readonly member: MemberView }) {
 function Certificate(props: {
   readonly member: MemberView
   readonly view: AllianceView
-  readonly decisions: Decisions
+  readonly task: Task
 }) {
   const t = useText()
-  const { member, view, decisions } = props
+  const { member, view, task } = props
   const { name, nodeId, revocationVotes, isRevoked } = member
-  const revoke = (): void => {
-    if (confirm(t('revokeQuestion', { name })))
-      void decisions.decide(() => alliance.revoke({ node: nodeId }))
-  }
   if (isRevoked) return <Badge tone="warning">{t('revoked')}</Badge>
   return (
     <span class="list">
@@ -166,15 +159,13 @@ function Certificate(props: {
       )}
       {(member.isSelf || isVoter(view)) && (
         <OnlyFor least="administrator">
-          <button
-            type="button"
-            class="small"
-            aria-label={t('revokeOf', { name })}
-            disabled={decisions.task.isBusy || view.members.length === 1}
-            onClick={revoke}
-          >
-            {t('revokeCertificate')}
-          </button>
+          <RowButton
+            text={t('revokeCertificate')}
+            label={t('revokeOf', { name })}
+            question={t('revokeQuestion', { name })}
+            disabled={task.isBusy || view.members.length === 1}
+            onClick={() => task.run(() => alliance.revoke({ node: nodeId }))}
+          />
         </OnlyFor>
       )}
     </span>
@@ -191,9 +182,9 @@ function Votes({ names, needed }: { readonly names: readonly string[]; readonly 
 }
 
 /** Never shows the words of a request: the administrator types what the candidate reads out. */
-function RequestsPanel({ view, reload }: AlliancePartProps) {
+function RequestsPanel({ view }: AlliancePartProps) {
   const t = useText()
-  const decisions = useDecisions({ reload })
+  const task = useDecisions()
   return (
     <Panel title={t('requests')}>
       {view.requests.length === 0 && <p class="empty">{t('noRequests')}</p>}
@@ -228,29 +219,22 @@ function RequestsPanel({ view, reload }: AlliancePartProps) {
             <p>{t('ownKeyReplaced')}</p>
           ) : (
             <OnlyForVoters view={view}>
-              <VoteForm {...{ request, decisions }} />
+              <VoteForm {...{ request, task }} />
             </OnlyForVoters>
           )}
         </section>
       ))}
-      <OutcomeText action={decisions.task} />
+      <OutcomeText action={task} />
     </Panel>
   )
 }
 
-function VoteForm({
-  request,
-  decisions,
-}: {
-  readonly request: RequestView
-  readonly decisions: Decisions
-}) {
+function VoteForm({ request, task }: { readonly request: RequestView; readonly task: Task }) {
   const t = useText()
-  const { task, decide } = decisions
   const { id, name, isApproved, isWithdrawn = false } = request
   const canApprove = !isApproved && !isWithdrawn
   const approve = ({ text }: FormValues): Promise<void> =>
-    decide(() =>
+    task.run(() =>
       alliance.vote({ request: id, isFor: true, words: text('words') }).catch((error: unknown) => {
         throw hasReason(error, 'wrongWords') ? new Error(t('wordsDiffer', { name })) : error
       }),
@@ -261,21 +245,15 @@ function VoteForm({
       <Form class="row" onSend={approve}>
         {canApprove && (
           <>
-            <Field label={t('words')}>
-              <input name="words" size={28} required autoComplete="off" autoCapitalize="none" />
-            </Field>
-            <button type="submit" class="main" disabled={task.isBusy}>
-              {t('approve')}
-            </button>
+            <InputField label={t('words')} name="words" size={28} required autoCapitalize="none" />
+            <TaskButton task={task} text={t('approve')} class="main" />
           </>
         )}
-        <button
-          type="button"
-          disabled={task.isBusy}
-          onClick={() => void decide(() => alliance.vote({ request: id, isFor: false }))}
-        >
-          {t('decline')}
-        </button>
+        <TaskButton
+          task={task}
+          text={t('decline')}
+          onClick={() => task.run(() => alliance.vote({ request: id, isFor: false }))}
+        />
       </Form>
     </>
   )

@@ -12,12 +12,12 @@ import {
 } from '../parts/references.tsx'
 import { StatusBadge } from '../parts/status.tsx'
 import { ItemTable, Pager } from '../parts/table.tsx'
-import type { PageProps } from '../shell/page-props.ts'
 import { loadReceipts, type ReceiptPage } from '../state/blocks.ts'
 import { isHeartbeat, useChain } from '../state/chain.ts'
 import { useContract } from '../state/contracts.ts'
 import { decodeCall } from '../state/decoding.ts'
 import { useFormats, useText } from '../state/language.ts'
+import type { PageProps } from '../state/route.ts'
 import { NO_ADDRESS } from '../state/transaction.ts'
 import { useAnswer } from '../state/use-answer.ts'
 

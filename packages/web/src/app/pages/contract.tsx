@@ -7,12 +7,11 @@ import { RegisterPanel } from '../parts/contract/register.tsx'
 import { PublishedSourcePanel } from '../parts/contract/verification.tsx'
 import { HiddenAssetPanel } from '../parts/hidden-payments.tsx'
 import { Loading, PageTitle } from '../parts/layout.tsx'
-import type { PageProps } from '../shell/page-props.ts'
 import { useChain } from '../state/chain.ts'
 import { type KnownContract, refreshContract, useContract } from '../state/contracts.ts'
 import { useText } from '../state/language.ts'
 import { useMayWrite } from '../state/rights.tsx'
-import { linkTo } from '../state/route.ts'
+import { linkTo, type PageProps } from '../state/route.ts'
 import { useAnswer } from '../state/use-answer.ts'
 
 /** A contract: who has published what about it, its source and its functions. */

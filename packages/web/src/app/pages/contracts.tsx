@@ -5,6 +5,7 @@ import { DeployPanel } from '../parts/contract/deploy.tsx'
 import { PublishedList } from '../parts/contract/published-list.tsx'
 import { RegisterPanel } from '../parts/contract/register.tsx'
 import { SourcePanel } from '../parts/contract/source-panel.tsx'
+import { RowButton } from '../parts/form.tsx'
 import { PageTitle, Panel } from '../parts/layout.tsx'
 import { ItemTable } from '../parts/table.tsx'
 import { useChain } from '../state/chain.ts'
@@ -20,6 +21,10 @@ export function ContractsPage() {
   const [compiled, setCompiled] = useState<Compiled>()
   const [contracts, setContracts] = useState(() => keptContracts(chain))
   const refresh = (): void => setContracts(keptContracts(chain))
+  const forget = (address: string): void => {
+    forgetContract(chain, address)
+    refresh()
+  }
   return (
     <>
       <PageTitle title={t('contracts')} />
@@ -48,17 +53,7 @@ export function ContractsPage() {
               [
                 t('actions'),
                 ({ address, name }) => (
-                  <button
-                    type="button"
-                    class="small"
-                    aria-label={`${t('forget')} ${name}`}
-                    onClick={() => {
-                      forgetContract(chain, address)
-                      refresh()
-                    }}
-                  >
-                    {t('forget')}
-                  </button>
+                  <RowButton text={t('forget')} name={name} onClick={() => forget(address)} />
                 ),
                 'action',
               ],

@@ -1,5 +1,5 @@
 import { Loading } from '../parts/layout.tsx'
-import type { PageProps } from '../shell/page-props.ts'
+import type { PageProps } from '../state/route.ts'
 import { useAnswer } from '../state/use-answer.ts'
 
 /** The list, or the document with a number. Few groups have documents, so the code loads on demand. */

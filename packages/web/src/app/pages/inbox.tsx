@@ -2,9 +2,9 @@ import type { InboxItem, InboxOutcome } from '@bcos-ts/alliance'
 import { hasReason } from '@bcos-ts/common/internal'
 import { useEffect, useState } from 'preact/hooks'
 import { alliance } from '../net/alliance.ts'
-import { Form } from '../parts/form.tsx'
+import { Form, InputField } from '../parts/form.tsx'
 import { InboxGaps, Sentence } from '../parts/inbox-parts.tsx'
-import { Field, Loading, PageTitle, Panel } from '../parts/layout.tsx'
+import { Loading, PageTitle, Panel } from '../parts/layout.tsx'
 import { OutcomeText, type Task, useTask } from '../state/action.tsx'
 import { useChain } from '../state/chain.ts'
 import { type Translate, useText } from '../state/language.ts'
@@ -85,9 +85,7 @@ function AnswerForm(props: {
       {needsWords && <p class="note">{t('compareWords')}</p>}
       <Form class="row" onSend={({ text }) => answer(true, text('words'))}>
         {needsWords && (
-          <Field label={t('words')}>
-            <input name="words" size={28} required autoComplete="off" autoCapitalize="none" />
-          </Field>
+          <InputField label={t('words')} name="words" size={28} required autoCapitalize="none" />
         )}
         {!isWithdrawn && (
           <button type="submit" class="main" disabled={isLocked}>

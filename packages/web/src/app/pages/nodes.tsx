@@ -1,5 +1,5 @@
 import { type Client, Consensus } from '@bcos-ts/sdk'
-import { Form, type FormValues } from '../parts/form.tsx'
+import { Form, type FormValues, optionsOf, TaskButton } from '../parts/form.tsx'
 import { Badge, Field, Loading, PageTitle, Panel } from '../parts/layout.tsx'
 import { NodeLabel } from '../parts/references.tsx'
 import { ItemTable } from '../parts/table.tsx'
@@ -31,18 +31,19 @@ export function NodesPage() {
   const { client, nodes, height } = chain
   const ids = nodes.map(({ nodeId }) => nodeId)
   const state = useRepeatedAnswer(() => loadMembers(client, ids), [height, ids.length], REFRESH_MS)
-  if (state.value === undefined) {
-    return (
-      <>
-        <PageTitle title={t('nodes')} />
-        <Loading error={state.error} />
-      </>
-    )
-  }
-  const { members, leader } = state.value
   return (
     <>
       <PageTitle title={t('nodes')} />
+      {state.value === undefined ? <Loading error={state.error} /> : <Members {...state.value} />}
+    </>
+  )
+}
+
+function Members({ members, leader }: Awaited<ReturnType<typeof loadMembers>>) {
+  const t = useText()
+  const chain = useChain()
+  return (
+    <>
       <Panel>
         <MemberTable members={members} leader={leader} />
         <p class="note">{t('nodeColours')}</p>
@@ -87,13 +88,7 @@ async function loadMembers(
   return { members, leader: progress.leader ?? undefined }
 }
 
-function MemberTable({
-  members,
-  leader,
-}: {
-  readonly members: readonly Member[]
-  readonly leader: string | undefined
-}) {
+function MemberTable({ members, leader }: Awaited<ReturnType<typeof loadMembers>>) {
   const t = useText()
   const chain = useChain()
   const { number } = useFormats()
@@ -160,23 +155,16 @@ function RolePanel({ members }: { readonly members: readonly Member[] }) {
       <Form class="row" onSend={submit}>
         <Field label={t('node')}>
           <select name="node">
-            {members.map(({ nodeId }) => (
-              <option key={nodeId} value={nodeId}>
-                {nodeName(chain, nodeId)}
-              </option>
-            ))}
+            {optionsOf(
+              members.map(({ nodeId }) => nodeId),
+              (nodeId) => nodeName(chain, nodeId),
+            )}
           </select>
         </Field>
         <Field label={t('role')}>
-          <select name="role">
-            <option value="sealer">{t('sealer')}</option>
-            <option value="observer">{t('observer')}</option>
-            <option value="free">{t('free')}</option>
-          </select>
+          <select name="role">{optionsOf(['sealer', 'observer', 'free'], t)}</select>
         </Field>
-        <button type="submit" disabled={action.isBusy}>
-          {t('sign')}
-        </button>
+        <TaskButton task={action} text={t('sign')} />
       </Form>
       <OutcomeText action={action} />
     </Panel>

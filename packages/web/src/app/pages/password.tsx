@@ -1,10 +1,9 @@
 import { useState } from 'preact/hooks'
 import { callServer } from '../net/server.ts'
-import { Form, type FormValues } from '../parts/form.tsx'
+import { Form, type FormValues, TaskButton } from '../parts/form.tsx'
 import { Field, PageTitle, Panel } from '../parts/layout.tsx'
 import { PasswordFields } from '../parts/password-fields.tsx'
-import { TaskOutcome } from '../parts/task-outcome.tsx'
-import { useTask } from '../state/action.tsx'
+import { TaskOutcome, useTask } from '../state/action.tsx'
 import { useText } from '../state/language.ts'
 import { useSession } from '../state/session.ts'
 
@@ -17,7 +16,6 @@ export function PasswordPage() {
     task.run(async () => {
       await callServer('password', { password: text('present'), newPassword: text('password') })
       setChanges(changes + 1)
-      return { isGood: true, text: t('done') }
     })
   return (
     <>
@@ -34,9 +32,7 @@ export function PasswordPage() {
             hint={t('passwordRule')}
           />
           <div class="row">
-            <button type="submit" class="main" disabled={task.isBusy}>
-              {t('saveSetting')}
-            </button>
+            <TaskButton task={task} text={t('saveSetting')} class="main" />
           </div>
         </Form>
         <TaskOutcome task={task} />

@@ -1,13 +1,12 @@
 import type { IndexedRowChange } from '@bcos-ts/protocol/internal/ports'
 import { cut, Time } from '../parts/chain-lists.tsx'
-import { Form } from '../parts/form.tsx'
+import { Form, InputField } from '../parts/form.tsx'
 import { IndexList, IndexNotice } from '../parts/index-list.tsx'
-import { Badge, Field, PageTitle } from '../parts/layout.tsx'
+import { Badge, PageTitle } from '../parts/layout.tsx'
 import { BlockLink } from '../parts/references.tsx'
-import type { PageProps } from '../shell/page-props.ts'
 import { useChain } from '../state/chain.ts'
 import { useText } from '../state/language.ts'
-import { linkTo } from '../state/route.ts'
+import { linkTo, type PageProps } from '../state/route.ts'
 
 /** What each block did to a table, or to the rows of one key. */
 export function RowHistoryPage({ args: [table = '', key] }: PageProps) {
@@ -23,9 +22,7 @@ export function RowHistoryPage({ args: [table = '', key] }: PageProps) {
       </PageTitle>
       <IndexNotice isAboutRows />
       <Form class="row" onSend={({ text }) => open(text('key'))}>
-        <Field label={t('rowKey')}>
-          <input name="key" defaultValue={key} />
-        </Field>
+        <InputField label={t('rowKey')} name="key" defaultValue={key} autoComplete="on" />
         <button type="submit">{t('filter')}</button>
       </Form>
       <IndexList

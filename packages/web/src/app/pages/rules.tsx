@@ -6,7 +6,7 @@ import { Orders } from '../parts/business/orders.tsx'
 import { RedemptionsPanel } from '../parts/business/redemptions.tsx'
 import { RulePanel } from '../parts/business/rule-form.tsx'
 import { useWords } from '../parts/business/words.ts'
-import type { FormValues } from '../parts/form.tsx'
+import { type FormValues, InputField } from '../parts/form.tsx'
 import { Field, Loading, PageTitle, Panel } from '../parts/layout.tsx'
 import { useChain } from '../state/chain.ts'
 import { useText } from '../state/language.ts'
@@ -62,15 +62,13 @@ function NewAssetPanel() {
     <Panel title={b('createAsset')}>
       <DraftForm draftOf={draftOf}>
         <div class="pair">
-          <Field label={b('assetName')}>
-            <input
-              name="name"
-              required
-              autoComplete="off"
-              autoCapitalize="none"
-              placeholder="cny"
-            />
-          </Field>
+          <InputField
+            label={b('assetName')}
+            name="name"
+            required
+            autoCapitalize="none"
+            placeholder="cny"
+          />
           <Field label={t('tokenDecimals')}>
             <input name="decimals" type="number" min={0} max={18} defaultValue="2" required />
           </Field>

@@ -7,11 +7,10 @@ import { assetChoices, Choice, CHOICES_MS, partyChoices } from '../parts/busines
 import { Gaps } from '../parts/business/list.tsx'
 import { Reference } from '../parts/business/money-panels.tsx'
 import { assetText, invoiceText, partText, useWords } from '../parts/business/words.ts'
-import { Form, type FormValues } from '../parts/form.tsx'
-import { Facts, Field, PageTitle, Panel } from '../parts/layout.tsx'
-import { usePages } from '../parts/pager.tsx'
+import { Form, type FormValues, InputField } from '../parts/form.tsx'
+import { Facts, PageTitle, Panel } from '../parts/layout.tsx'
 import { TransactionLink } from '../parts/references.tsx'
-import { Table } from '../parts/table.tsx'
+import { Table, usePages } from '../parts/table.tsx'
 import { groupedAmount, isPositive, sumOf } from '../state/amounts.ts'
 import { useChain } from '../state/chain.ts'
 import { download } from '../state/download.ts'
@@ -70,18 +69,15 @@ export function StatementPage() {
             name="asset"
             choices={assetChoices(words, assets.value?.items)}
           />
-          <Field label={s('since')}>
-            <input
-              name="since"
-              type="date"
-              required
-              max={today}
-              defaultValue={`${today.slice(0, 8)}01`}
-            />
-          </Field>
-          <Field label={s('until')}>
-            <input name="until" type="date" required defaultValue={today} />
-          </Field>
+          <InputField
+            label={s('since')}
+            name="since"
+            type="date"
+            required
+            max={today}
+            defaultValue={`${today.slice(0, 8)}01`}
+          />
+          <InputField label={s('until')} name="until" type="date" required defaultValue={today} />
           <button type="submit" class="main">
             {s('show')}
           </button>

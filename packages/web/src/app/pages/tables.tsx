@@ -1,10 +1,9 @@
 import { Tables } from '@bcos-ts/sdk'
 import { withRefusalAsCode } from '@bcos-ts/sdk/internal'
 import { useState } from 'preact/hooks'
-import { Form, type FormValues } from '../parts/form.tsx'
+import { Form, type FormValues, InputField, TaskButton } from '../parts/form.tsx'
 import { Field, Loading, PageTitle, Panel } from '../parts/layout.tsx'
-import { CursorPager, useCursors } from '../parts/pager.tsx'
-import { ItemTable } from '../parts/table.tsx'
+import { CursorPager, ItemTable, useCursors } from '../parts/table.tsx'
 import { outcomeOf, OutcomeText, useAction } from '../state/action.tsx'
 import { useChain } from '../state/chain.ts'
 import { useText } from '../state/language.ts'
@@ -73,9 +72,7 @@ function OpenPanel() {
           location.hash = linkTo(groupId, 'table', text('name').trim())
         }}
       >
-        <Field label={t('tableName')}>
-          <input name="name" required autoComplete="off" spellcheck={false} />
-        </Field>
+        <InputField label={t('tableName')} name="name" required spellcheck={false} />
         <button type="submit">{t('open')}</button>
       </Form>
     </Panel>
@@ -102,18 +99,12 @@ function CreatePanel({ onCreated }: { readonly onCreated: () => void }) {
   return (
     <Panel title={t('createTable')}>
       <Form class="row" onSend={create}>
-        <Field label={t('tableName')}>
-          <input name="name" required autoComplete="off" spellcheck={false} />
-        </Field>
-        <Field label={t('keyField')}>
-          <input name="key" required autoComplete="off" spellcheck={false} />
-        </Field>
+        <InputField label={t('tableName')} name="name" required spellcheck={false} />
+        <InputField label={t('keyField')} name="key" required spellcheck={false} />
         <Field label={t('otherFields')} hint={t('commas')}>
           <input name="fields" required autoComplete="off" spellcheck={false} />
         </Field>
-        <button type="submit" disabled={action.isBusy}>
-          {t('signAndSend')}
-        </button>
+        <TaskButton task={action} text={t('signAndSend')} />
       </Form>
       <OutcomeText action={action} />
     </Panel>

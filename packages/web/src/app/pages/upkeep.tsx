@@ -4,8 +4,7 @@ import { useWords } from '../parts/business/words.ts'
 import { Time } from '../parts/chain-lists.tsx'
 import { Facts, Loading, PageTitle, Panel } from '../parts/layout.tsx'
 import { GroupMembersPanel } from '../parts/overview/members.tsx'
-import { TaskOutcome } from '../parts/task-outcome.tsx'
-import { useTask } from '../state/action.tsx'
+import { TaskOutcome, useTask } from '../state/action.tsx'
 import { useText } from '../state/language.ts'
 import { useRepeatedAnswer } from '../state/use-answer.ts'
 import { InboxPanel } from './inbox.tsx'
@@ -36,7 +35,6 @@ function BackupsPanel() {
     task.run(async () => {
       await callServer('backups', {})
       reload()
-      return { isGood: true, text: '' }
     })
   const button = value?.destination !== undefined && (
     <button

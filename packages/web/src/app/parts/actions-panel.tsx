@@ -1,16 +1,15 @@
 import { useState } from 'preact/hooks'
 import type { ActionPage } from '../../server/action-log.ts'
 import { callServer } from '../net/server.ts'
-import { useTask } from '../state/action.tsx'
+import { TaskOutcome, useTask } from '../state/action.tsx'
 import { csvHead, csvLine } from '../state/csv.ts'
 import { download } from '../state/download.ts'
 import { type TextName, type Translate, useFormats, useText } from '../state/language.ts'
 import { COMMAND_USER } from '../state/session.ts'
 import { useAnswer } from '../state/use-answer.ts'
+import { TaskButton } from './form.tsx'
 import { Loading, Panel } from './layout.tsx'
-import { CursorPager, useCursors } from './pager.tsx'
-import { ItemTable } from './table.tsx'
-import { TaskOutcome } from './task-outcome.tsx'
+import { CursorPager, ItemTable, useCursors } from './table.tsx'
 
 const NAMES: Readonly<Record<string, TextName>> = {
   addAlert: 'addAlert',
@@ -113,14 +112,15 @@ function ExportButton() {
       }
       const head = csvHead(['time', 'user', 'role', 'address', 'action', 'details'])
       download(new Blob([head, ...lines.toReversed()], { type: 'text/csv' }), 'actions.csv')
-      return { isGood: true, text: t('done') }
     })
   return (
     <>
       {task.outcome?.isGood === false && <TaskOutcome task={task} />}
-      <button type="button" disabled={task.isBusy} onClick={() => void save()}>
-        {task.isBusy ? t('exporting', { n: count }) : t('exportCsv')}
-      </button>
+      <TaskButton
+        task={task}
+        text={task.isBusy ? t('exporting', { n: count }) : t('exportCsv')}
+        onClick={save}
+      />
     </>
   )
 }

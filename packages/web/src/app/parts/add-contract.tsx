@@ -7,7 +7,7 @@ import { type Chain, useChain } from '../state/chain.ts'
 import { keepContract, type KeptContract } from '../state/kept-contracts.ts'
 import { useText } from '../state/language.ts'
 import { useReader } from '../state/signer.tsx'
-import { Form, type FormValues } from './form.tsx'
+import { Form, type FormValues, InputField } from './form.tsx'
 import { Field, Panel } from './layout.tsx'
 
 /** Adds a contract that another user has deployed: by its name on the chain, or by its ABI. */
@@ -45,9 +45,7 @@ export function AddContractPanel({
       <details>
         <summary>{t('showForm')}</summary>
         <Form class="stack" onSend={add}>
-          <Field label={t('contractName')}>
-            <input name="name" required autoComplete="off" />
-          </Field>
+          <InputField label={t('contractName')} name="name" required />
           {address === undefined && (
             <Field label={t('address')} hint={t('withAbi')}>
               <input name="address" pattern="0x[0-9a-fA-F]{40}" autoComplete="off" />

@@ -1,58 +1,27 @@
 import { useContext, useState } from 'preact/hooks'
+import type { AlertsView, AlertView } from '../../server/alerts/alerts.ts'
+import type { BusinessKind } from '../../server/alerts/business.ts'
+import { STATE_KINDS, type StateKind } from '../../server/alerts/watcher.ts'
 import { callServer } from '../net/server.ts'
-import { useTask } from '../state/action.tsx'
+import { TaskOutcome, useTask } from '../state/action.tsx'
 import { useChain } from '../state/chain.ts'
 import { useText, WordingContext } from '../state/language.ts'
-import { useAnswer, usePeriodic } from '../state/use-answer.ts'
-import { Form, type FormValues } from './form.tsx'
+import { useRepeatedAnswer } from '../state/use-answer.ts'
+import { type FormValues, InputField, optionsOf, RowButton } from './form.tsx'
 import { Badge, Field, Loading, Panel } from './layout.tsx'
+import { SettingForm } from './settings-parts.tsx'
 import { ItemTable } from './table.tsx'
-import { TaskOutcome } from './task-outcome.tsx'
 
-const KINDS = ['stoppedGroup', 'offlineMember', 'expiringCertificate', 'waitingRequest'] as const
 const FORMATS = ['json', 'dingtalk', 'wecom', 'feishu'] as const
 const PLAIN = { autoComplete: 'off', spellcheck: false } as const
 const SECRET = { type: 'password', autoComplete: 'new-password' } as const
 const REFRESH_MS = 5000
 
-/** The fields of the receiver, and further ones. */
-const valuesOf = (text: FormValues['text'], ...names: readonly string[]): object =>
-  Object.fromEntries(['url', 'secret', 'authorization', ...names].map((name) => [name, text(name)]))
-
-type Kind = (typeof KINDS)[number]
-type BusinessKind =
-  | 'receipt'
-  | 'payment'
-  | 'redemption'
-  | 'offer'
-  | 'document'
-  | 'receivable'
-  | 'transfer'
-
-interface AlertView {
-  readonly name: string
-  readonly host: string
-  readonly kinds: readonly Kind[]
-  readonly event?: { readonly group: number; readonly contract: string; readonly name: string }
-  readonly business?: { readonly group: number; readonly kinds: readonly BusinessKind[] }
-  readonly open: readonly string[]
-  readonly waiting: number
-  readonly problem?: string
-}
-
-interface AlertsView {
-  readonly alerts: readonly AlertView[]
-  /** Those about which this console can tell. */
-  readonly kinds: readonly Kind[]
-  /** Empty without the service of a member. */
-  readonly businessKinds: readonly BusinessKind[]
-  readonly isStored: boolean
-}
+const loadAlerts = () => callServer<AlertsView>('alerts')
 
 export function AlertsPanel({ onChange }: { readonly onChange: () => void }) {
   const t = useText()
-  const { value: view, error, reload } = useAnswer(() => callServer<AlertsView>('alerts'), [])
-  usePeriodic(async () => reload(), REFRESH_MS, [])
+  const { value: view, error, reload } = useRepeatedAnswer(loadAlerts, [], REFRESH_MS)
   const task = useTask()
   const [isAdding, setAdding] = useState(false)
   const [edited, setEdited] = useState('')
@@ -76,17 +45,18 @@ export function AlertsPanel({ onChange }: { readonly onChange: () => void }) {
       <Loading error={error} isQuiet />
       <AlertTable alerts={view?.alerts ?? []} isBusy={task.isBusy} send={send} onEdit={setEdited} />
       {edited !== '' && (
-        <Form
+        <SettingForm
           key={edited}
-          class="stack"
-          onSend={({ text }) => send('edit', { ...valuesOf(text), name: edited })}
+          title={
+            <>
+              {t('editAlert')}: <bdi>{edited}</bdi>
+            </>
+          }
+          onSend={({ fields }) => send('edit', { ...fields, name: edited })}
+          onCancel={() => setEdited('')}
         >
-          <h3>
-            {t('editAlert')}: <bdi>{edited}</bdi>
-          </h3>
           <ReceiverFields hint={t('alertSecretStays')} />
-          <Buttons onCancel={() => setEdited('')} />
-        </Form>
+        </SettingForm>
       )}
       {isAdding ? (
         <AlertForm
@@ -137,23 +107,18 @@ function Actions({
   onEdit,
 }: Parameters<typeof AlertTable>[0] & { readonly name: string }) {
   const t = useText()
-  const button = (label: string, onClick: () => unknown, style = 'small') => (
-    <button
-      type="button"
-      class={style}
-      disabled={isBusy}
-      aria-label={`${label} ${name}`}
-      onClick={onClick}
-    >
-      {label}
-    </button>
-  )
-  const remove = () => confirm(t('removeAlertQuestion', { name })) && send('remove', { name })
+  const shared = { name, disabled: isBusy }
   return (
     <span class="buttons">
-      {button(t('testAlert'), () => send('test', { name }))}
-      {button(t('editAlert'), () => onEdit(name))}
-      {button(t('remove'), remove, 'small danger')}
+      <RowButton {...shared} text={t('testAlert')} onClick={() => send('test', { name })} />
+      <RowButton {...shared} text={t('editAlert')} onClick={() => onEdit(name)} />
+      <RowButton
+        {...shared}
+        text={t('remove')}
+        question={t('removeAlertQuestion', { name })}
+        isDanger
+        onClick={() => send('remove', { name })}
+      />
     </span>
   )
 }
@@ -203,7 +168,7 @@ function State({ open, waiting, problem }: AlertView) {
 }
 
 function AlertForm(props: {
-  readonly kinds: readonly Kind[]
+  readonly kinds: readonly StateKind[]
   readonly businessKinds: readonly BusinessKind[]
   readonly onAdd: (request: object) => Promise<void>
   readonly onCancel: () => void
@@ -214,27 +179,19 @@ function AlertForm(props: {
   const [isRobot, setRobot] = useState(false)
   const [business, setBusiness] = useState<readonly BusinessKind[]>([])
   const needsSecret = business.length > 0 && !isRobot
-  const add = ({ text, texts }: FormValues): Promise<void> => {
-    const typed = valuesOf(text, 'name', 'format', 'contract', 'event')
+  const add = ({ fields, texts }: FormValues): Promise<void> => {
     const choices = { kinds: texts('kinds'), showsAmounts: texts('showsAmounts').length > 0 }
-    return props.onAdd({ ...typed, ...choices, language, group })
+    return props.onAdd({ ...fields, ...choices, language, group })
   }
   return (
-    <Form class="stack" onSend={add}>
-      <h3>{t('addAlert')}</h3>
-      <Field label={t('alertName')}>
-        <input name="name" required maxLength={64} {...PLAIN} />
-      </Field>
+    <SettingForm title={t('addAlert')} onSend={add} onCancel={props.onCancel}>
+      <InputField label={t('alertName')} name="name" required maxLength={64} {...PLAIN} />
       <Field label={t('alertFormat')}>
         <select
           name="format"
           onChange={({ currentTarget }) => setRobot(currentTarget.value !== 'json')}
         >
-          {FORMATS.map((one) => (
-            <option key={one} value={one}>
-              {t(`${one}Webhook`)}
-            </option>
-          ))}
+          {optionsOf(FORMATS, (one) => t(`${one}Webhook`))}
         </select>
       </Field>
       <ReceiverFields
@@ -248,8 +205,7 @@ function AlertForm(props: {
         onChoose={setBusiness}
         isRobot={isRobot}
       />
-      <Buttons onCancel={props.onCancel} />
-    </Form>
+    </SettingForm>
   )
 }
 
@@ -263,24 +219,8 @@ function ReceiverFields(props: { readonly hint: string; readonly needsSecret?: b
       <Field label={t('alertSecret')} hint={props.hint}>
         <input name="secret" required={props.needsSecret} {...SECRET} />
       </Field>
-      <Field label={t('alertHeader')}>
-        <input name="authorization" {...SECRET} />
-      </Field>
+      <InputField label={t('alertHeader')} name="authorization" {...SECRET} />
     </>
-  )
-}
-
-function Buttons({ onCancel }: { readonly onCancel: () => void }) {
-  const t = useText()
-  return (
-    <div class="row">
-      <button type="submit" class="main">
-        {t('saveSetting')}
-      </button>
-      <button type="button" onClick={onCancel}>
-        {t('cancel')}
-      </button>
-    </div>
   )
 }
 
@@ -321,15 +261,14 @@ function BusinessFields(props: {
   )
 }
 
-function KindFields(props: { readonly kinds: readonly Kind[] }) {
+function KindFields(props: { readonly kinds: readonly StateKind[] }) {
   const t = useText()
   const [hasEvent, setHasEvent] = useState(false)
   return (
     <>
-      {' '}
       <fieldset class="choices">
         <legend>{t('alertKinds')}</legend>
-        {KINDS.map((kind) => {
+        {STATE_KINDS.map((kind) => {
           const isPossible = props.kinds.includes(kind)
           return (
             <label key={kind}>
@@ -361,9 +300,7 @@ function KindFields(props: { readonly kinds: readonly Kind[] }) {
           <Field label={t('alertContract')} hint={t('alertAny')}>
             <input name="contract" pattern="\s*0x[0-9a-fA-F]{40}\s*" {...PLAIN} />
           </Field>
-          <Field label={t('alertEvent')} hint={t('alertAny')}>
-            <input name="event" {...PLAIN} />
-          </Field>
+          <InputField label={t('alertEvent')} hint={t('alertAny')} name="event" {...PLAIN} />
         </>
       )}
     </>

@@ -12,55 +12,50 @@ import {
 } from '@bcos-ts/protocol/internal/groups'
 import { useEffect, useRef } from 'preact/hooks'
 import { alliance } from '../net/alliance.ts'
-import { OutcomeText } from '../state/action.tsx'
+import { OutcomeText, type Task } from '../state/action.tsx'
 import { useChain } from '../state/chain.ts'
 import { roleName } from '../state/group-state.ts'
 import { useText } from '../state/language.ts'
 import { OnlyFor, useHasRole } from '../state/role.tsx'
 import { linkTo, useRoute } from '../state/route.ts'
 import { ChainNodes, PROTECTIONS } from './alliance-chain.tsx'
-import {
-  type AlliancePartProps,
-  type Decisions,
-  OnlyForVoters,
-  useDecisions,
-} from './alliance-part.tsx'
-import { Form, type FormValues } from './form.tsx'
+import { type AlliancePartProps, OnlyForVoters, useDecisions } from './alliance-part.tsx'
+import { Form, type FormValues, InputField, optionsOf, TaskButton } from './form.tsx'
 import { Badge, Facts, Field, Panel } from './layout.tsx'
 import { LeaveButton } from './leave-group.tsx'
 import { MemberKind } from './member-kind.tsx'
 import { MemberName } from './references.tsx'
 
 /** Groups of the alliance: who takes part, and what this organisation can decide. */
-export function AllianceGroupsPanel({ view, reload }: AlliancePartProps) {
+export function AllianceGroupsPanel({ view }: AlliancePartProps) {
   const t = useText()
-  const decisions = useDecisions({ reload })
+  const task = useDecisions()
   const groups = view.groups.filter(({ status }) => status !== 'ended')
   return (
     <Panel title={t('groups')}>
       {groups.length === 0 && <p class="empty">{t('noGroups')}</p>}
       {groups.map((group) => (
-        <Group key={group.name} {...{ group, view, decisions }} />
+        <Group key={group.name} {...{ group, view, task }} />
       ))}
-      <OutcomeText action={decisions.task} />
+      <OutcomeText action={task} />
       <OnlyForVoters view={view}>
         {' '}
         <details>
           <summary>{t('proposeGroup')}</summary>
-          <ProposalForm {...{ view, decisions }} />
+          <ProposalForm {...{ view, task }} />
         </details>
       </OnlyForVoters>
     </Panel>
   )
 }
 
-interface GroupProps {
+interface GroupProps extends AlliancePartProps {
   readonly group: GroupView
-  readonly view: AlliancePartProps['view']
-  readonly decisions: Decisions
+
+  readonly task: Task
 }
 
-function Group({ group, view, decisions }: GroupProps) {
+function Group({ group, view, task }: GroupProps) {
   const t = useText()
   const { name, members, waiting, changes, chain, expected = [], regulators = [] } = group
   const protection = chain?.protection ?? group.protection
@@ -86,12 +81,12 @@ function Group({ group, view, decisions }: GroupProps) {
       {changes.map((change) => (
         <OpenVote
           key={`${change.name} ${roleName(change)}`}
-          {...{ change, isSealer, group, view, decisions }}
+          {...{ change, isSealer, group, view, task }}
         />
       ))}
       <OnlyFor least="administrator">
-        <OwnPart {...{ group, view, decisions }} isMember={ownRole !== undefined} />
-        {isSealer && <RoleForm {...{ group, view, decisions }} />}
+        <OwnPart {...{ group, view, task }} isMember={ownRole !== undefined} />
+        {isSealer && <RoleForm {...{ group, view, task }} />}
       </OnlyFor>
     </section>
   )
@@ -132,7 +127,7 @@ function GroupHeading({ group }: Pick<GroupProps, 'group'>) {
 }
 
 /** Warns before a group starts. Afterwards its chain shows that it has stopped. */
-function NoConnection({ group, view }: Omit<GroupProps, 'decisions'>) {
+function NoConnection({ group, view }: Omit<GroupProps, 'task'>) {
   const t = useText()
   const names = group.chain?.stop === undefined ? unreachableIn(view, group).join(', ') : ''
   return names === '' ? null : <p class="notice warning">{t('noConnectionTo', { names })}</p>
@@ -171,8 +166,7 @@ function OpenVote(
   },
 ) {
   const t = useText()
-  const { change, isSealer, group, view } = props
-  const { task, decide } = props.decisions
+  const { change, isSealer, group, view, task } = props
   const { name, role, isWriter, isWitness, votes, votesNeeded } = change
   const canVote =
     useHasRole('administrator') && isSealer && name !== view.self && !votes.includes(view.self)
@@ -185,14 +179,7 @@ function OpenVote(
         {t('votesOf', { n: votes.length, needed: votesNeeded })})
       </span>
       {canVote && (
-        <button
-          type="button"
-          class="small"
-          disabled={task.isBusy}
-          onClick={() => void decide(vote)}
-        >
-          {t('voteFor')}
-        </button>
+        <TaskButton task={task} text={t('voteFor')} class="small" onClick={() => task.run(vote)} />
       )}
     </p>
   )
@@ -201,36 +188,28 @@ function OpenVote(
 /** Accept or decline an invitation to the group, or leave it. */
 function OwnPart(props: GroupProps & { readonly isMember: boolean }) {
   const t = useText()
-  const { group, view, isMember } = props
-  const { task, decide } = props.decisions
+  const { group, view, isMember, task } = props
   const { name, status, isWaitingForSelf } = group
   const answer = (isYes: boolean): void =>
-    void decide(() => alliance.answer({ groups: [name], isYes }))
+    void task.run(() => alliance.answer({ groups: [name], isYes }))
   if (isWaitingForSelf) {
     return (
       <div class="row">
-        <button type="button" class="main" disabled={task.isBusy} onClick={() => answer(true)}>
-          {t('accept')}
-        </button>
-        <button type="button" disabled={task.isBusy} onClick={() => answer(false)}>
-          {t('decline')}
-        </button>
+        <TaskButton task={task} text={t('accept')} class="main" onClick={() => answer(true)} />
+        <TaskButton task={task} text={t('decline')} onClick={() => answer(false)} />
       </div>
     )
   }
   if (!isMember || status !== 'running' || group.number === undefined) return null
-  return (
-    <LeaveButton name={name} groupId={group.number} self={view.self} decisions={props.decisions} />
-  )
+  return <LeaveButton name={name} groupId={group.number} self={view.self} task={task} />
 }
 
 /** Votes to invite, promote, demote or remove a member. */
-function RoleForm({ group, view, decisions }: GroupProps) {
+function RoleForm({ group, view, task }: GroupProps) {
   const t = useText()
-  const { task, decide } = decisions
   const vote = ({ text }: FormValues): void => {
     const part = partOf(text('role'))
-    void decide(() =>
+    void task.run(() =>
       alliance.changeRole({ groups: [group.name], member: text('member'), ...part }),
     )
   }
@@ -240,11 +219,7 @@ function RoleForm({ group, view, decisions }: GroupProps) {
       <Form class="row" onSend={vote}>
         <Field label={t('organisation')}>
           <select name="member">
-            {view.members
-              .filter(({ isSelf }) => !isSelf)
-              .map(({ id, name }) => (
-                <option key={id}>{name}</option>
-              ))}
+            {optionsOf(view.members.flatMap(({ isSelf, name }) => (isSelf ? [] : name)))}
           </select>
         </Field>
         <RoleField
@@ -252,22 +227,19 @@ function RoleForm({ group, view, decisions }: GroupProps) {
           label={t('role')}
           order={['sealer', ...writerIn(group), 'observer', 'none']}
         />
-        <button type="submit" disabled={task.isBusy}>
-          {t('voteFor')}
-        </button>
+        <TaskButton task={task} text={t('voteFor')} />
       </Form>
     </details>
   )
 }
 
-function ProposalForm({ view, decisions }: Omit<GroupProps, 'group'>) {
+function ProposalForm({ view, task }: Omit<GroupProps, 'group'>) {
   const t = useText()
-  const { task, decide } = decisions
   const others = view.members.filter(({ isSelf }) => !isSelf)
   const propose = ({ text, clear }: FormValues): void => {
     const having = (role: Choice): readonly string[] =>
       others.filter(({ id }) => text(id) === role).map(({ name }) => name)
-    void decide(async () => {
+    void task.run(async () => {
       const [sealers, observers] = [having('sealer'), having('observer')]
       const chosen = optionalExtensions().filter((one) => text(one) !== '')
       await alliance.proposeGroup({
@@ -285,9 +257,7 @@ function ProposalForm({ view, decisions }: Omit<GroupProps, 'group'>) {
   }
   return (
     <Form class="stack" onSend={propose}>
-      <Field label={t('groupName')}>
-        <input name="name" required autoComplete="off" />
-      </Field>
+      <InputField label={t('groupName')} name="name" required />
       {others.map(({ id, name, isObserver, memberKind }) => (
         <RoleField
           key={id}
@@ -304,9 +274,7 @@ function ProposalForm({ view, decisions }: Omit<GroupProps, 'group'>) {
       {view.ledger?.protection !== 'committee' && (
         <ExtensionFields isClosed={view.ledger?.protection === 'closed'} />
       )}
-      <button type="submit" class="main" disabled={task.isBusy}>
-        {t('propose')}
-      </button>
+      <TaskButton task={task} text={t('propose')} class="main" />
     </Form>
   )
 }
@@ -357,11 +325,7 @@ function RoleField(props: {
   return (
     <Field label={label}>
       <select name={name}>
-        {[...new Set([first ?? [], order].flat())].map((role) => (
-          <option key={role} value={role}>
-            {t(roleName(partOf(role)))}
-          </option>
-        ))}
+        {optionsOf([...new Set([first ?? [], order].flat())], (role) => t(roleName(partOf(role))))}
       </select>
     </Field>
   )

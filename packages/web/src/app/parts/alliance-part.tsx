@@ -1,37 +1,23 @@
+import type { AllianceView } from '@bcos-ts/alliance/internal'
+import type { ComponentChildren } from 'preact'
+import { type Task, useTask } from '../state/action.tsx'
 /**
  * What the panels of the alliance have in common.
  * @module
  */
-import type { AllianceView } from '@bcos-ts/alliance/internal'
-import type { ComponentChildren } from 'preact'
-import { type Task, useTask } from '../state/action.tsx'
-import { useText } from '../state/language.ts'
+import { useChain } from '../state/chain.ts'
 import { isVoter } from '../state/open-decisions.ts'
 import { OnlyFor } from '../state/role.tsx'
 
 export interface AlliancePartProps {
   readonly view: AllianceView
-  readonly reload: () => void
 }
 
-export interface Decisions {
-  readonly task: Task
-  /** Runs a call of the agent, then shows its effect. */
-  readonly decide: (work: () => Promise<void>) => Promise<void>
-}
-
-export function useDecisions({ reload }: Pick<AlliancePartProps, 'reload'>): Decisions {
-  const t = useText()
+/** A task that calls the agent, and then shows its effect. */
+export function useDecisions(): Task {
+  const { reload } = useChain().allianceView
   const task = useTask()
-  return {
-    task,
-    decide: (work) =>
-      task.run(async () => {
-        await work()
-        reload()
-        return { isGood: true, text: t('done') }
-      }),
-  }
+  return { ...task, run: (work) => task.run(() => work().then(reload)) }
 }
 
 /** Names of organisations, each isolated from the direction of the text around it. */

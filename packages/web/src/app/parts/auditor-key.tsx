@@ -9,7 +9,7 @@ import { useReader } from '../state/signer.tsx'
 import { useUnlock } from '../state/unlock.tsx'
 import { useAnswer } from '../state/use-answer.ts'
 import { TransferList } from './chain-lists.tsx'
-import { Form, type FormValues } from './form.tsx'
+import { Form, type FormValues, InputField } from './form.tsx'
 import { Field, Loading, Panel } from './layout.tsx'
 
 /** Unlocks with the keys of the organisation, or locks again. It is absent if the user can do neither. */
@@ -78,9 +78,7 @@ export function AuditorKey() {
   const form = (
     <>
       <Form class="row" onSend={load}>
-        <Field label={t('hiddenKey')}>
-          <input name="key" type="file" required />
-        </Field>
+        <InputField label={t('hiddenKey')} name="key" type="file" required />
         <Field label={t('keyFilePassword')} hint={t('ifEncrypted')}>
           <input name="password" type="password" autoComplete="off" />
         </Field>

@@ -1,10 +1,11 @@
+import { useState } from 'preact/hooks'
+import { useText } from '../state/language.ts'
+import { isText, readStored, store } from '../state/storage.ts'
+import { optionsOf } from './form.tsx'
 /**
  * The menu for the encoding of uploaded text files. The browser remembers the choice.
  * @module
  */
-import { useState } from 'preact/hooks'
-import { useText } from '../state/language.ts'
-import { isText, readStored, store } from '../state/storage.ts'
 import { Field } from './layout.tsx'
 
 const ENCODINGS = ['utf-8', 'gbk', 'big5', 'euc-kr', 'shift_jis', 'windows-1252'] as const
@@ -30,11 +31,7 @@ export function EncodingMenu() {
         value={encoding}
         onInput={({ currentTarget }) => choose(currentTarget.value)}
       >
-        {ENCODINGS.map((one) => (
-          <option key={one} value={one}>
-            {t(`encoding_${one}`)}
-          </option>
-        ))}
+        {optionsOf(ENCODINGS, (one) => t(`encoding_${one}`))}
       </select>
     </Field>
   )

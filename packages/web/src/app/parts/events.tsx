@@ -3,9 +3,8 @@ import { useChain } from '../state/chain.ts'
 import { useContract } from '../state/contracts.ts'
 import { decodeLog } from '../state/decoding.ts'
 import { useText } from '../state/language.ts'
-import { usePages } from './pager.tsx'
 import { AddressLink } from './references.tsx'
-import { ItemTable } from './table.tsx'
+import { ItemTable, usePages } from './table.tsx'
 import { Bytes, InlineValues } from './values.tsx'
 
 const PAGE = 50

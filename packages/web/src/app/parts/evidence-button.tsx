@@ -1,13 +1,13 @@
 import { type Evidence, inspectEvidence, usableAnchors } from '@bcos-ts/sdk/internal'
 import { useState } from 'preact/hooks'
 import { callServer } from '../net/server.ts'
-import { useTask } from '../state/action.tsx'
+import { TaskOutcome, useTask } from '../state/action.tsx'
 import { useChain } from '../state/chain.ts'
 import { useContract } from '../state/contracts.ts'
 import { download } from '../state/download.ts'
 import { useText } from '../state/language.ts'
+import { TaskButton } from './form.tsx'
 import { Panel } from './layout.tsx'
-import { TaskOutcome } from './task-outcome.tsx'
 
 /** A request has at most 64 KiB. Without its ABI, a call is shown as bytes. */
 const ABI_MAX = 48_000
@@ -45,9 +45,7 @@ export function EvidenceButton({ hash, to }: { readonly hash: string; readonly t
   return (
     <Panel title={t('evidence')}>
       <p>{t('evidenceText')}</p>
-      <button type="button" disabled={task.isBusy} onClick={() => void save()}>
-        {t('exportEvidence')}
-      </button>
+      <TaskButton task={task} text={t('exportEvidence')} onClick={save} />
       <TaskOutcome task={task} />
       {task.outcome?.isGood === true && <p class="code long">{command}</p>}
     </Panel>

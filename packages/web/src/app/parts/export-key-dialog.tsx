@@ -1,11 +1,10 @@
-import { useEffect, useRef } from 'preact/hooks'
-import { useTask } from '../state/action.tsx'
+import { TaskOutcome, useTask } from '../state/action.tsx'
 import { download } from '../state/download.ts'
 import { openKey, type StoredKey } from '../state/keys.ts'
 import { useText } from '../state/language.ts'
-import { Form, type FormValues } from './form.tsx'
+import { CloseButton, Dialog } from './business/dialog.tsx'
+import { Form, type FormValues, TaskButton } from './form.tsx'
 import { Field } from './layout.tsx'
-import { TaskOutcome } from './task-outcome.tsx'
 
 /** Saves a key as a file that is encrypted with its passphrase. */
 export function ExportKeyDialog({
@@ -16,9 +15,7 @@ export function ExportKeyDialog({
   readonly onClose: () => void
 }) {
   const t = useText()
-  const dialog = useRef<HTMLDialogElement>(null)
   const task = useTask()
-  useEffect(() => dialog.current?.showModal(), [])
   const save = ({ text }: FormValues) =>
     task.run(async () => {
       const secretKey = await openKey(stored, text('passphrase'))
@@ -31,8 +28,7 @@ export function ExportKeyDialog({
       return { isGood: true, text: t('keyExported') }
     })
   return (
-    <dialog ref={dialog} aria-labelledby="export-key-title" onClose={onClose}>
-      <h2 id="export-key-title">{t('exportKeyOf', { name: stored.name })}</h2>
+    <Dialog isPlain title={t('exportKeyOf', { name: stored.name })} onClose={onClose}>
       <Form class="stack" onSend={save}>
         <Field label={t('keyFormat')}>
           <select name="format">
@@ -45,14 +41,10 @@ export function ExportKeyDialog({
         </Field>
         <TaskOutcome task={task} />
         <div class="row">
-          <button type="submit" class="main" disabled={task.isBusy}>
-            {t('exportKey')}
-          </button>
-          <button type="button" onClick={() => dialog.current?.close()}>
-            {t('close')}
-          </button>
+          <TaskButton task={task} text={t('exportKey')} class="main" />
+          <CloseButton text={t('close')} />
         </div>
       </Form>
-    </dialog>
+    </Dialog>
   )
 }

@@ -19,11 +19,10 @@ import { linkTo } from '../state/route.ts'
 import { useReader } from '../state/signer.tsx'
 import { type KeyFile, useUnlock } from '../state/unlock.tsx'
 import { Amount } from './chain-lists.tsx'
-import { Form, type FormValues } from './form.tsx'
+import { Form, type FormValues, InputField } from './form.tsx'
 import { Badge, Field, Loading, Panel } from './layout.tsx'
-import { usePages } from './pager.tsx'
 import { AddressLink, BlockLink } from './references.tsx'
-import { ItemTable } from './table.tsx'
+import { ItemTable, usePages } from './table.tsx'
 
 const PAGE = 100
 
@@ -98,15 +97,9 @@ export function HiddenAssetPanel() {
     <Panel title={t('hiddenAll')}>
       <HiddenReader questionOf={assetQuestionOf}>
         <div class="row">
-          <Field label={t('hiddenAsset')}>
-            <input name="asset" required autoComplete="off" spellcheck={false} />
-          </Field>
-          <Field label={t('hiddenFrom')}>
-            <input name="from" type="number" min={0} />
-          </Field>
-          <Field label={t('hiddenTo')}>
-            <input name="to" type="number" min={0} />
-          </Field>
+          <InputField label={t('hiddenAsset')} name="asset" required spellcheck={false} />
+          <InputField label={t('hiddenFrom')} name="from" type="number" min={0} />
+          <InputField label={t('hiddenTo')} name="to" type="number" min={0} />
         </div>
       </HiddenReader>
     </Panel>

@@ -21,7 +21,7 @@ import { useMayWrite } from '../state/rights.tsx'
 import { useReader } from '../state/signer.tsx'
 import { useAnswer } from '../state/use-answer.ts'
 import { AuditorNotice } from './business/cause.tsx'
-import { Form, type FormValues } from './form.tsx'
+import { Form, type FormValues, optionsOf } from './form.tsx'
 import { Backing, HiddenAmount, Records } from './hidden-payments.tsx'
 import { Badge, Facts, Field, Panel } from './layout.tsx'
 import { AddressLink } from './references.tsx'
@@ -93,11 +93,7 @@ export function HiddenWalletPanel() {
         <div class="row">
           <Field label={t('walletAct')}>
             <select value={act} onChange={(event) => onChoose(event.currentTarget.value)}>
-              {acts.map((one) => (
-                <option key={one} value={one}>
-                  {t(`${one}Act`)}
-                </option>
-              ))}
+              {optionsOf(acts, (one) => t(`${one}Act`))}
             </select>
           </Field>
           <Field label={t('walletAsset')}>
@@ -245,10 +241,9 @@ async function run(
   return done
 }
 
-async function saveNewKey(): Promise<Outcome> {
+async function saveNewKey(): Promise<void> {
   const { newViewingKeyFile } = await import('../state/key-files.ts')
   const file = newViewingKeyFile()
   await backUpKey('viewing', () => Promise.resolve(file))
   download(new Blob([file]), 'viewing.pem')
-  return { isGood: true, text: '' }
 }

@@ -24,6 +24,7 @@ import { type IndexPages, type Query, useIndexPages } from '../state/index-pages
 import { useText } from '../state/language.ts'
 import { ownersOf } from '../state/names.ts'
 import { useRepeatedAnswer } from '../state/use-answer.ts'
+import { TaskButton } from './form.tsx'
 import { GapNotices } from './gap-notices.tsx'
 import { Loading, Panel } from './layout.tsx'
 import { type ItemColumn, ItemTable, Pager } from './table.tsx'
@@ -161,9 +162,7 @@ function ExportButton<TFilter extends PageFilter, T>(
       <span role="status" class={task.outcome?.isGood === false ? 'problem' : 'note'}>
         {task.isBusy ? t('exporting', { n: lines }) : task.outcome?.text}
       </span>
-      <button type="button" disabled={task.isBusy} onClick={() => void task.run(save)}>
-        {t('exportCsv')}
-      </button>
+      <TaskButton task={task} text={t('exportCsv')} onClick={() => task.run(save)} />
     </span>
   )
 }

@@ -1,11 +1,11 @@
 import type { AllianceView, NewInvitation, MemberStanding } from '@bcos-ts/alliance/internal'
 import { useState } from 'preact/hooks'
 import { alliance } from '../net/alliance.ts'
-import { OutcomeText } from '../state/action.tsx'
+import { OutcomeText, type Task } from '../state/action.tsx'
 import { type TextName, useFormats, useText } from '../state/language.ts'
 import { OnlyFor } from '../state/role.tsx'
 import { type AlliancePartProps, OnlyForVoters, useDecisions } from './alliance-part.tsx'
-import { Form, type FormValues } from './form.tsx'
+import { Form, type FormValues, InputField, optionsOf, RowButton, TaskButton } from './form.tsx'
 import { Field, Panel } from './layout.tsx'
 import { QrCode } from './qr-code.tsx'
 import { Copyable } from './references.tsx'
@@ -22,21 +22,21 @@ const STANDINGS: ReadonlyMap<TextName, MemberStanding> = new Map<TextName, Membe
 ])
 
 /** Open invitations, and a form for new ones. */
-export function InvitationsPanel({ view, reload }: AlliancePartProps) {
+export function InvitationsPanel({ view }: AlliancePartProps) {
   const t = useText()
   const { time } = useFormats()
-  const { task, decide } = useDecisions({ reload })
+  const task = useDecisions()
   const [created, setCreated] = useState<NewInvitation>()
   const invite = ({ text, clear }: FormValues): void => {
     setCreated(undefined)
-    void decide(async () => {
+    void task.run(async () => {
       setCreated(await createInvitation(view, text))
       clear()
     })
   }
   const withdraw = (name: string): void => {
     if (created?.name === name) setCreated(undefined)
-    void decide(() => alliance.withdraw({ name }))
+    void task.run(() => alliance.withdraw({ name }))
   }
   return (
     <Panel title={t('invitations')}>
@@ -54,15 +54,12 @@ export function InvitationsPanel({ view, reload }: AlliancePartProps) {
             ({ name, by }) =>
               by === view.self && (
                 <OnlyFor least="administrator">
-                  <button
-                    type="button"
-                    class="small"
-                    aria-label={t('withdrawOf', { name })}
+                  <RowButton
+                    text={t('withdrawInvitation')}
+                    label={t('withdrawOf', { name })}
                     disabled={task.isBusy}
                     onClick={() => withdraw(name)}
-                  >
-                    {t('withdrawInvitation')}
-                  </button>
+                  />
                 </OnlyFor>
               ),
             'action',
@@ -70,11 +67,7 @@ export function InvitationsPanel({ view, reload }: AlliancePartProps) {
         ]}
       />
       <OnlyForVoters view={view}>
-        <InvitationForm
-          onSend={invite}
-          isBusy={task.isBusy}
-          hasKinds={view.ledger?.protection === 'closed'}
-        />
+        <InvitationForm {...{ view, task }} onSend={invite} />
       </OnlyForVoters>
       <OutcomeText action={task} />
       {created !== undefined && (
@@ -97,49 +90,36 @@ function createInvitation(view: AllianceView, text: FormValues['text']): Promise
   return isObserver ? alliance.inviteObserver({ name, hours }) : alliance.invite({ name, hours })
 }
 
-function InvitationForm({
-  onSend,
-  isBusy,
-  hasKinds,
-}: {
-  /** Only closed alliances have the kinds beside banks. */
-  readonly hasKinds: boolean
-  readonly onSend: (values: FormValues) => void
-  readonly isBusy: boolean
-}) {
+function InvitationForm(
+  props: AlliancePartProps & { readonly task: Task; readonly onSend: (values: FormValues) => void },
+) {
   const t = useText()
+  const { view, task, onSend } = props
+  // Only closed alliances have the kinds beside banks.
+  const hasKinds = view.ledger?.protection === 'closed'
   return (
     <Form class="row" onSend={onSend}>
-      <Field label={t('organisation')}>
-        <input name="name" required autoComplete="off" />
-      </Field>
+      <InputField label={t('organisation')} name="name" required />
       <Field label={t('role')}>
         <select name="role">
           <option value="member">{t('inviteBank')}</option>
           {hasKinds ? (
-            Array.from(STANDINGS.keys(), (key) => (
-              <option key={key} value={key}>
-                {t(key)}
-              </option>
-            ))
+            optionsOf([...STANDINGS.keys()], t)
           ) : (
             <option value="observer">{t('onlyObserves')}</option>
           )}
         </select>
       </Field>
-      <Field label={t('validHours')}>
-        <input
-          name="hours"
-          type="number"
-          min="1"
-          max={HOURS_MAX}
-          defaultValue={String(HOURS_DEFAULT)}
-          required
-        />
-      </Field>
-      <button type="submit" class="main" disabled={isBusy}>
-        {t('createInvitation')}
-      </button>
+      <InputField
+        label={t('validHours')}
+        name="hours"
+        type="number"
+        min="1"
+        max={HOURS_MAX}
+        defaultValue={String(HOURS_DEFAULT)}
+        required
+      />
+      <TaskButton task={task} text={t('createInvitation')} class="main" />
     </Form>
   )
 }

@@ -4,6 +4,7 @@ import { useChain } from '../state/chain.ts'
 import { type LaneBar, type LanePicture, pictureOf, readSegments } from '../state/lanes.ts'
 import { useFormats, useText } from '../state/language.ts'
 import { useAnswer } from '../state/use-answer.ts'
+import { optionsOf } from './form.tsx'
 import { Panel } from './layout.tsx'
 
 const LANES: readonly number[] = [2, 4, 8]
@@ -36,11 +37,7 @@ export function LanesPanel({ number }: { readonly number: number }) {
           value={lanes}
           onChange={({ currentTarget }) => setLanes(Number(currentTarget.value))}
         >
-          {LANES.map((one) => (
-            <option key={one} value={one}>
-              {t('lanesOf', { n: one })}
-            </option>
-          ))}
+          {optionsOf(LANES, (one) => t('lanesOf', { n: one }))}
         </select>
       }
     >

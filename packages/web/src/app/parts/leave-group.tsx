@@ -1,10 +1,10 @@
 import { formatAmount } from '@bcos-ts/sdk'
 import { useState } from 'preact/hooks'
 import { alliance } from '../net/alliance.ts'
+import type { Task } from '../state/action.tsx'
 import { useChain } from '../state/chain.ts'
 import { auditOf } from '../state/index-pages.ts'
 import { useText } from '../state/language.ts'
-import type { Decisions } from './alliance-part.tsx'
 import { shortText } from './references.tsx'
 
 const LISTED = 5
@@ -14,11 +14,11 @@ export function LeaveButton(props: {
   readonly name: string
   readonly groupId: number
   readonly self: string
-  readonly decisions: Decisions
+  readonly task: Task
 }) {
   const t = useText()
   const { client } = useChain()
-  const { name, groupId, self, decisions } = props
+  const { name, groupId, self, task } = props
   const [isAsking, setAsking] = useState(false)
   const warnings = async (): Promise<readonly string[]> => {
     const { items, unknown } = await alliance.holdings()
@@ -36,16 +36,14 @@ export function LeaveButton(props: {
     setAsking(false)
     if (!confirm([t('leaveQuestion', { name }), '', ...lines, t('holdingsHidden')].join('\n')))
       return
-    await decisions.decide(() =>
-      alliance.changeRole({ groups: [name], member: self, role: 'none' }),
-    )
+    await task.run(() => alliance.changeRole({ groups: [name], member: self, role: 'none' }))
   }
   return (
     <div class="row">
       <button
         type="button"
         class="danger"
-        disabled={isAsking || decisions.task.isBusy}
+        disabled={isAsking || task.isBusy}
         onClick={() => void leave()}
       >
         {t('leave')}

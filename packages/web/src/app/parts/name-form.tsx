@@ -3,7 +3,7 @@ import { OutcomeText, useTask } from '../state/action.tsx'
 import { useChain } from '../state/chain.ts'
 import { useText } from '../state/language.ts'
 import { OnlyFor } from '../state/role.tsx'
-import { Form, type FormValues } from './form.tsx'
+import { Form, type FormValues, TaskButton } from './form.tsx'
 import { Field } from './layout.tsx'
 
 /** Gives an account, a node or a group a name for all users of this console. `undefined` leaves out a field. */
@@ -17,15 +17,10 @@ export function NameForm(props: {
   const task = useTask()
   const { reloadNames } = useChain()
   const { title, subject, label, organisation } = props
-  const send = ({ text }: FormValues): Promise<void> =>
+  const send = ({ fields }: FormValues): Promise<void> =>
     task.run(async () => {
-      await callServer('names', {
-        subject,
-        label: text('label'),
-        organisation: text('organisation'),
-      })
+      await callServer('names', { subject, label: '', organisation: '', ...fields })
       reloadNames()
-      return { isGood: true, text: t('done') }
     })
   return (
     <OnlyFor least="administrator">
@@ -42,9 +37,7 @@ export function NameForm(props: {
               <input name="organisation" defaultValue={organisation} maxLength={64} />
             </Field>
           )}
-          <button type="submit" disabled={task.isBusy}>
-            {t('saveName')}
-          </button>
+          <TaskButton task={task} text={t('saveName')} />
         </Form>
         <p class="note">{t('ownNamesText')}</p>
         <OutcomeText action={{ outcome: task.outcome, isBusy: false }} />

@@ -6,7 +6,7 @@ import { backUpKey } from '../state/key-backup.ts'
 import { sealKey, storeKey } from '../state/keys.ts'
 import { useText } from '../state/language.ts'
 import { useSigner } from '../state/signer.tsx'
-import { Form, type FormValues } from './form.tsx'
+import { Form, type FormValues, InputField } from './form.tsx'
 import { Field } from './layout.tsx'
 import { PasswordFields } from './password-fields.tsx'
 
@@ -39,9 +39,7 @@ export function NewKeyForm() {
   }
   return (
     <Form class="stack" onSend={save}>
-      <Field label={t('keyName')}>
-        <input name="name" required maxLength={40} autoComplete="off" />
-      </Field>
+      <InputField label={t('keyName')} name="name" required maxLength={40} />
       <PasswordFields
         name="passphrase"
         label={t('newPassphrase')}
@@ -53,9 +51,7 @@ export function NewKeyForm() {
         <Field label={t('secretKey')} hint={t('secretKeyHint')}>
           <textarea name="secret" rows={3} spellcheck={false} autoComplete="off" />
         </Field>
-        <Field label={t('keyFile')} hint={t('keyFileHint')}>
-          <input name="file" type="file" />
-        </Field>
+        <InputField label={t('keyFile')} hint={t('keyFileHint')} name="file" type="file" />
         <Field label={t('keyFilePassword')} hint={t('ifEncrypted')}>
           <input name="filePassword" type="password" autoComplete="off" />
         </Field>

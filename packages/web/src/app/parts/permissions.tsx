@@ -1,4 +1,10 @@
-import { Governance, type GovernanceMember, type NativeResult, Permission } from '@bcos-ts/sdk'
+import {
+  Governance,
+  type GovernanceMember,
+  type NativeResult,
+  type SigningAccount,
+  Permission,
+} from '@bcos-ts/sdk'
 import { useState } from 'preact/hooks'
 import { outcomeOf, OutcomeText, useAction } from '../state/action.tsx'
 import { useChain } from '../state/chain.ts'
@@ -7,7 +13,7 @@ import { rightOf } from '../state/rights.tsx'
 import { useHasRole } from '../state/role.tsx'
 import { useReader } from '../state/signer.tsx'
 import { useAnswer } from '../state/use-answer.ts'
-import { Form } from './form.tsx'
+import { Form, InputField, RowButton, TaskButton } from './form.tsx'
 import { Field, Loading, Panel } from './layout.tsx'
 import { AddressLink } from './references.tsx'
 import { ItemTable } from './table.tsx'
@@ -71,14 +77,14 @@ export function PermissionsPanel({ isClosed }: { readonly isClosed: boolean }) {
   const mayGrant = useMayGrant()
   const roles = ROLES.filter(({ title }) => !isClosed || title !== 'committee')
   const role = roles[selected] ?? roles[0]!
-  const user = { client, account: reader }
-  const services = { governance: new Governance(user), permission: new Permission(user) }
-  const members = useAnswer(() => role.list(services), [role])
+  const servicesOf = (account: SigningAccount): Services => ({
+    governance: new Governance({ client, account }),
+    permission: new Permission({ client, account }),
+  })
+  const members = useAnswer(() => role.list(servicesOf(reader)), [role])
   const change = (work: (signed: Services) => Promise<NativeResult>): void => {
     void action.run(async (account) => {
-      const signer = { client, account }
-      const signed = { governance: new Governance(signer), permission: new Permission(signer) }
-      const result = await work(signed)
+      const result = await work(servicesOf(account))
       members.reload()
       if (VOTE_COUNTED.has(result.code)) return { isGood: true, text: t('codeVoteCounted') }
       return outcomeOf(result, t('done'))
@@ -112,10 +118,13 @@ export function PermissionsPanel({ isClosed }: { readonly isClosed: boolean }) {
       )}
       {mayGrant && isClosed && <p class="note">{t('permissionsByVote')}</p>}
       {mayGrant && (
-        <GrantForm
-          isBusy={action.isBusy}
-          onGrant={(address) => change((signed) => role.grant(signed, address))}
-        />
+        <Form
+          class="row"
+          onSend={({ text }) => change((signed) => role.grant(signed, text('address').trim()))}
+        >
+          <InputField label={t('address')} name="address" required pattern="0x[0-9a-fA-F]{40}" />
+          <TaskButton task={action} text={t('grant')} />
+        </Form>
       )}
       <OutcomeText action={action} />
     </Panel>
@@ -145,39 +154,16 @@ function MemberTable(props: {
           t('actions'),
           ({ address }) =>
             mayGrant && (
-              <button
-                type="button"
-                class="small"
+              <RowButton
+                text={t('revoke')}
+                name={address}
                 disabled={isBusy}
-                aria-label={`${t('revoke')} ${address}`}
                 onClick={() => onRevoke(address)}
-              >
-                {t('revoke')}
-              </button>
+              />
             ),
           'action',
         ],
       ]}
     />
-  )
-}
-
-function GrantForm({
-  isBusy,
-  onGrant,
-}: {
-  readonly isBusy: boolean
-  readonly onGrant: (address: string) => void
-}) {
-  const t = useText()
-  return (
-    <Form class="row" onSend={({ text }) => onGrant(text('address').trim())}>
-      <Field label={t('address')}>
-        <input name="address" required pattern="0x[0-9a-fA-F]{40}" autoComplete="off" />
-      </Field>
-      <button type="submit" disabled={isBusy}>
-        {t('grant')}
-      </button>
-    </Form>
   )
 }

@@ -4,9 +4,8 @@ import { useAccountRight } from '../state/closed-group.ts'
 import { useText } from '../state/language.ts'
 import { ownersOf } from '../state/names.ts'
 import { Badge, Panel } from './layout.tsx'
-import { usePages } from './pager.tsx'
 import { AddressLink, Copyable } from './references.tsx'
-import { ItemTable } from './table.tsx'
+import { ItemTable, usePages } from './table.tsx'
 
 const PAGE = 25
 const RIGHTS = { none: 'rightNone', write: 'rightWrite', vote: 'rightVote' } as const

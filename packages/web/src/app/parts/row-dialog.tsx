@@ -1,7 +1,7 @@
 import { utf8ToText } from '@bcos-ts/common'
 import { Tables } from '@bcos-ts/sdk'
 import { withRefusalAsCode } from '@bcos-ts/sdk/internal'
-import { useEffect, useRef, useState } from 'preact/hooks'
+import { useState } from 'preact/hooks'
 import { type Action, type Outcome, outcomeOf, OutcomeText, useAction } from '../state/action.tsx'
 import { type TextName, type Translate, useText } from '../state/language.ts'
 import {
@@ -15,7 +15,8 @@ import {
 } from '../state/row-change.ts'
 import type { TableSource } from '../state/table-rows.ts'
 import { useAnswer } from '../state/use-answer.ts'
-import { Form, type FormValues } from './form.tsx'
+import { CloseButton, Dialog } from './business/dialog.tsx'
+import { Form, type FormValues, TaskButton } from './form.tsx'
 import { Field, Loading } from './layout.tsx'
 
 const LINES_MAX = 8
@@ -32,16 +33,13 @@ interface RowProps {
 export function RowDialog({ onClose, ...props }: RowProps & { readonly onClose: () => void }) {
   const t = useText()
   const { source, row } = props
-  const dialog = useRef<HTMLDialogElement>(null)
   const action = useAction()
   const stored = useAnswer(async () => ({ found: row && (await findRow(source, row)) }), [])
-  useEffect(() => dialog.current?.showModal(), [])
   const found = stored.value?.found
   const isGone = row !== undefined && stored.value !== undefined && found === undefined
   const isKeyUnreadable = row?.values[source.keyField]?.includes('\uFFFD') === true
   return (
-    <dialog ref={dialog} aria-labelledby="row-title" onClose={onClose}>
-      <h2 id="row-title">{row === undefined ? t('addRow') : t('changeRow')}</h2>
+    <Dialog isPlain title={t(row === undefined ? 'addRow' : 'changeRow')} onClose={onClose}>
       {stored.value === undefined && <Loading error={stored.error} />}
       {isGone && <p class="notice bad">{t(isKeyUnreadable ? 'rowKeyUnreadable' : 'rowGone')}</p>}
       {stored.value !== undefined && !isGone && action.outcome?.isGood !== true && (
@@ -49,11 +47,9 @@ export function RowDialog({ onClose, ...props }: RowProps & { readonly onClose: 
       )}
       <OutcomeText action={action} />
       <div class="row">
-        <button type="button" onClick={() => dialog.current?.close()}>
-          {t('close')}
-        </button>
+        <CloseButton text={t('close')} />
       </div>
-    </dialog>
+    </Dialog>
   )
 }
 
@@ -103,24 +99,22 @@ function RowForm(
       <p role="alert">{isRemoving ? t('removeRowQuestion') : isUnchanged && t('rowUnchanged')}</p>
       <div class="row">
         {isRemoving && row !== undefined ? (
-          <button
+          <TaskButton
             key="remove"
-            type="button"
+            task={action}
+            text={t('removeRow')}
             class="danger"
-            disabled={action.isBusy}
             onClick={() => remove(row)}
-          >
-            {t('removeRow')}
-          </button>
+          />
         ) : (
-          <button key="save" type="submit" class="main" disabled={action.isBusy}>
-            {t('signAndSend')}
-          </button>
+          <TaskButton key="save" task={action} text={t('signAndSend')} class="main" />
         )}
         {row !== undefined && (
-          <button type="button" disabled={action.isBusy} onClick={() => setRemoving(!isRemoving)}>
-            {isRemoving ? t('cancel') : t('remove')}
-          </button>
+          <TaskButton
+            task={action}
+            text={isRemoving ? t('cancel') : t('remove')}
+            onClick={() => setRemoving(!isRemoving)}
+          />
         )}
       </div>
     </Form>

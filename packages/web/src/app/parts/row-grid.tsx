@@ -3,7 +3,7 @@ import { useState } from 'preact/hooks'
 import { type TextName, useText } from '../state/language.ts'
 import { looksEqual, type ShownRow } from '../state/row-change.ts'
 import { compareValues, OPERATIONS, type RowFilter } from '../state/table-rows.ts'
-import { Form, type FormValues } from './form.tsx'
+import { Form, type FormValues, InputField, optionsOf, RowButton } from './form.tsx'
 import { Field } from './layout.tsx'
 
 const OPERATION_TEXTS: Readonly<Record<RowFilter['operation'], TextName>> = {
@@ -38,24 +38,12 @@ export function FilterForm({
       onReset={() => onFilter(undefined)}
     >
       <Field label={t('column')}>
-        <select name="column">
-          {columns.map((name) => (
-            <option key={name}>{name}</option>
-          ))}
-        </select>
+        <select name="column">{optionsOf(columns)}</select>
       </Field>
       <Field label={t('condition')}>
-        <select name="operation">
-          {OPERATIONS.map((one) => (
-            <option key={one} value={one}>
-              {t(OPERATION_TEXTS[one])}
-            </option>
-          ))}
-        </select>
+        <select name="operation">{optionsOf(OPERATIONS, (one) => t(OPERATION_TEXTS[one]))}</select>
       </Field>
-      <Field label={t('value')}>
-        <input name="value" autoComplete="off" spellcheck={false} />
-      </Field>
+      <InputField label={t('value')} name="value" spellcheck={false} />
       <button type="submit">{t('filter')}</button>
       <button type="reset">{t('showAll')}</button>
     </Form>
@@ -111,14 +99,11 @@ export function RowGrid(props: {
               ))}
               {onEdit !== undefined && (
                 <td>
-                  <button
-                    type="button"
-                    class="small"
-                    aria-label={`${t('change')} ${row[columns[0] ?? ''] ?? ''}`}
+                  <RowButton
+                    text={t('change')}
+                    name={row[columns[0] ?? ''] ?? ''}
                     onClick={() => onEdit({ values: row, twin: twinOf(row, rows) })}
-                  >
-                    {t('change')}
-                  </button>
+                  />
                 </td>
               )}
             </tr>

@@ -1,38 +1,30 @@
-import { useEffect, useRef, useState } from 'preact/hooks'
+import { useState } from 'preact/hooks'
 import { useChain } from '../state/chain.ts'
 import { canKeepKeys, openKey, storedKeys } from '../state/keys.ts'
 import { type TextName, useText } from '../state/language.ts'
 import { accountName } from '../state/names.ts'
 import { linkTo } from '../state/route.ts'
 import { useSigner } from '../state/signer.tsx'
+import { CloseButton, Dialog } from './business/dialog.tsx'
 import { Form, type FormValues } from './form.tsx'
 import { Field } from './layout.tsx'
 import { NewKeyForm } from './new-key-form.tsx'
 
 /** Opens a stored key for a signature, or creates the first one. */
 export function SignerDialog() {
-  const { isAsking } = useSigner()
-  return isAsking ? <OpenDialog /> : null
-}
-
-function OpenDialog() {
   const t = useText()
   const { suite } = useChain()
-  const { decline } = useSigner()
-  const dialog = useRef<HTMLDialogElement>(null)
+  const { isAsking, decline } = useSigner()
+  if (!isAsking) return null
   const keys = storedKeys(suite.name)
-  useEffect(() => dialog.current?.showModal(), [])
   return (
-    <dialog ref={dialog} aria-labelledby="signer-title" onClose={decline}>
-      <h2 id="signer-title">{keys.length === 0 ? t('newKey') : t('signWith')}</h2>
+    <Dialog isPlain title={t(keys.length === 0 ? 'newKey' : 'signWith')} onClose={decline}>
       {!canKeepKeys && <p class="notice warning">{t('keysNeedHttps')}</p>}
       {canKeepKeys && (keys.length === 0 ? <NewKeyForm /> : <OpenKeyForm />)}
       <div class="row">
-        <button type="button" onClick={() => dialog.current?.close()}>
-          {t('cancel')}
-        </button>
+        <CloseButton text={t('cancel')} />
       </div>
-    </dialog>
+    </Dialog>
   )
 }
 

@@ -1,26 +1,22 @@
 import { useState } from 'preact/hooks'
+import type { WebUser } from '../../server/roles.ts'
 import { callServer } from '../net/server.ts'
-import { useTask } from '../state/action.tsx'
+import { TaskOutcome, useTask } from '../state/action.tsx'
 import { useText } from '../state/language.ts'
 import { useAnswer } from '../state/use-answer.ts'
-import { Form, type FormValues } from './form.tsx'
+import { type FormValues, InputField, RowButton } from './form.tsx'
 import { Field, Loading, Panel } from './layout.tsx'
+import { roleOptions, SettingForm } from './settings-parts.tsx'
 import { ItemTable } from './table.tsx'
-import { TaskOutcome } from './task-outcome.tsx'
 
 const ROLES = ['application', 'clerk', 'auditor'] as const
-
-interface Token {
-  readonly name: string
-  readonly role: (typeof ROLES)[number]
-}
 
 type Send = (change: 'add' | 'renew' | 'remove', name: string, role?: string) => Promise<void>
 
 /** The API tokens with which back ends call the service of the member. */
 export function TokensPanel({ onChange }: { readonly onChange: () => void }) {
   const t = useText()
-  const tokens = useAnswer(() => callServer<readonly Token[]>('tokens'), [])
+  const tokens = useAnswer(() => callServer<readonly WebUser[]>('tokens'), [])
   const task = useTask()
   const [isAdding, setAdding] = useState(false)
   const [made, setMade] = useState<{ readonly name: string; readonly token: string }>()
@@ -29,7 +25,6 @@ export function TokensPanel({ onChange }: { readonly onChange: () => void }) {
       const { token } = await callServer<{ token?: string }>('tokens', { change, name, role })
       setMade(token === undefined ? undefined : { name, token })
       setAdding(false)
-      return { isGood: true, text: t('done') }
     })
     tokens.reload()
     onChange()
@@ -42,39 +37,27 @@ export function TokensPanel({ onChange }: { readonly onChange: () => void }) {
       <Loading error={tokens.error} isQuiet />
       <TokenTable tokens={tokens.value ?? []} send={send} />
       {made !== undefined && (
-        <Field label={t('apiTokenOf', { name: made.name })} hint={t('apiTokenOnce')}>
-          <input
-            class="code"
-            readOnly
-            value={made.token}
-            onFocus={({ currentTarget }) => currentTarget.select()}
-          />
-        </Field>
+        <InputField
+          label={t('apiTokenOf', { name: made.name })}
+          hint={t('apiTokenOnce')}
+          class="code"
+          readOnly
+          value={made.token}
+          onFocus={({ currentTarget }) => currentTarget.select()}
+        />
       )}
       {isAdding ? (
-        <Form class="stack" onSend={add}>
-          <h3>{t('addApiToken')}</h3>
-          <Field label={t('apiTokenName')}>
-            <input name="name" required maxLength={64} autoComplete="off" />
-          </Field>
+        <SettingForm
+          title={t('addApiToken')}
+          isBusy={task.isBusy}
+          onSend={add}
+          onCancel={() => setAdding(false)}
+        >
+          <InputField label={t('apiTokenName')} name="name" required maxLength={64} />
           <Field label={t('role')}>
-            <select name="role">
-              {ROLES.map((role) => (
-                <option key={role} value={role}>
-                  {t(`${role}User`)}
-                </option>
-              ))}
-            </select>
+            <select name="role">{roleOptions(t, ROLES)}</select>
           </Field>
-          <div class="row">
-            <button type="submit" class="main" disabled={task.isBusy}>
-              {t('saveSetting')}
-            </button>
-            <button type="button" onClick={() => setAdding(false)}>
-              {t('cancel')}
-            </button>
-          </div>
-        </Form>
+        </SettingForm>
       ) : (
         <button type="button" onClick={() => setAdding(true)}>
           {t('addApiToken')}
@@ -85,7 +68,13 @@ export function TokensPanel({ onChange }: { readonly onChange: () => void }) {
   )
 }
 
-function TokenTable({ tokens, send }: { readonly tokens: readonly Token[]; readonly send: Send }) {
+function TokenTable({
+  tokens,
+  send,
+}: {
+  readonly tokens: readonly WebUser[]
+  readonly send: Send
+}) {
   const t = useText()
   return (
     <ItemTable
@@ -100,26 +89,19 @@ function TokenTable({ tokens, send }: { readonly tokens: readonly Token[]; reado
           t('actions'),
           ({ name }) => (
             <span class="buttons">
-              <button
-                type="button"
-                class="small"
-                aria-label={`${t('renewApiToken')} ${name}`}
-                onClick={() =>
-                  confirm(t('renewApiTokenQuestion', { name })) && void send('renew', name)
-                }
-              >
-                {t('renewApiToken')}
-              </button>
-              <button
-                type="button"
-                class="small danger"
-                aria-label={`${t('remove')} ${name}`}
-                onClick={() =>
-                  confirm(t('removeApiTokenQuestion', { name })) && void send('remove', name)
-                }
-              >
-                {t('remove')}
-              </button>
+              <RowButton
+                text={t('renewApiToken')}
+                name={name}
+                question={t('renewApiTokenQuestion', { name })}
+                onClick={() => send('renew', name)}
+              />
+              <RowButton
+                text={t('remove')}
+                name={name}
+                question={t('removeApiTokenQuestion', { name })}
+                isDanger
+                onClick={() => send('remove', name)}
+              />
             </span>
           ),
           'action',

@@ -1,18 +1,18 @@
 import { useState } from 'preact/hooks'
 import { WEAKEST_FIRST, type WebUser } from '../../server/roles.ts'
 import { callServer } from '../net/server.ts'
-import { useTask } from '../state/action.tsx'
+import { TaskOutcome, useTask } from '../state/action.tsx'
 import { useText } from '../state/language.ts'
 import { useSession } from '../state/session.ts'
 import { useAnswer } from '../state/use-answer.ts'
-import { Form, type FormValues } from './form.tsx'
+import { type FormValues, InputField, RowButton } from './form.tsx'
 import { Field, Loading, Panel } from './layout.tsx'
 import { PasswordFields } from './password-fields.tsx'
+import { roleOptions, SettingForm } from './settings-parts.tsx'
 import { ItemTable } from './table.tsx'
-import { TaskOutcome } from './task-outcome.tsx'
 
-/** Resolves with whether the server has made the change. */
-type Change = (request: object) => Promise<boolean>
+/** `onDone` runs if the server has made the change. */
+type Change = (request: object, onDone?: () => void) => Promise<void>
 
 export function UsersPanel({ onChange }: { readonly onChange: () => void }) {
   const t = useText()
@@ -21,23 +21,18 @@ export function UsersPanel({ onChange }: { readonly onChange: () => void }) {
   const task = useTask()
   /** The user whose password is set; empty for a new one. */
   const [edited, setEdited] = useState<string>()
-  const change: Change = async (request) => {
-    let isDone = false
-    await task.run(async () => {
-      await callServer('users', request)
-      isDone = true
-      return { isGood: true, text: t('done') }
-    })
+  const change: Change = async (request, onDone) => {
+    await task.run(() => callServer<void>('users', request).then(() => onDone?.()))
     users.reload()
     onChange()
-    return isDone
   }
-  const save = async ({ text }: FormValues): Promise<void> => {
+  const close = (): void => setEdited(undefined)
+  const save = ({ text }: FormValues): Promise<void> => {
     const user =
       edited === ''
         ? { change: 'add', name: text('name').trim(), role: text('role') }
         : { change: 'password', name: edited }
-    if (await change({ ...user, password: text('password') })) setEdited(undefined)
+    return change({ ...user, password: text('password') }, close)
   }
   return (
     <Panel title={t('consoleUsers')}>
@@ -53,8 +48,13 @@ export function UsersPanel({ onChange }: { readonly onChange: () => void }) {
         </button>
       )}
       {edited !== undefined && (
-        <Form key={edited} class="stack" onSend={save}>
-          <h3>{edited === '' ? t('addUser') : t('passwordOf', { name: edited })}</h3>
+        <SettingForm
+          key={edited}
+          title={edited === '' ? t('addUser') : t('passwordOf', { name: edited })}
+          isBusy={task.isBusy}
+          onSend={save}
+          onCancel={close}
+        >
           {edited === '' && <NewUserFields />}
           <PasswordFields
             name="password"
@@ -62,15 +62,7 @@ export function UsersPanel({ onChange }: { readonly onChange: () => void }) {
             again={t('passwordAgain')}
             hint={t('passwordRule')}
           />
-          <div class="row">
-            <button type="submit" class="main" disabled={task.isBusy}>
-              {t('saveSetting')}
-            </button>
-            <button type="button" onClick={() => setEdited(undefined)}>
-              {t('cancel')}
-            </button>
-          </div>
-        </Form>
+        </SettingForm>
       )}
       <TaskOutcome task={task} />
       <CompanyUsers />
@@ -123,27 +115,10 @@ function NewUserFields() {
   const t = useText()
   return (
     <>
-      <Field label={t('userName')}>
-        <input name="name" required maxLength={64} autoComplete="off" />
-      </Field>
+      <InputField label={t('userName')} name="name" required maxLength={64} />
       <Field label={t('role')}>
-        <select name="role">
-          <RoleOptions />
-        </select>
+        <select name="role">{roleOptions(t, WEAKEST_FIRST)}</select>
       </Field>
-    </>
-  )
-}
-
-function RoleOptions() {
-  const t = useText()
-  return (
-    <>
-      {WEAKEST_FIRST.map((role) => (
-        <option key={role} value={role}>
-          {t(`${role}User`)}
-        </option>
-      ))}
     </>
   )
 }
@@ -172,7 +147,7 @@ function UserTable(props: {
                 void change({ change: 'role', name, role: currentTarget.value })
               }
             >
-              <RoleOptions />
+              {roleOptions(t, WEAKEST_FIRST)}
             </select>
           ),
         ],
@@ -180,25 +155,18 @@ function UserTable(props: {
           t('actions'),
           ({ name }) => (
             <span class="buttons">
-              <button
-                type="button"
-                class="small"
-                aria-label={t('passwordOf', { name })}
+              <RowButton
+                text={t('newPassword')}
+                label={t('passwordOf', { name })}
                 onClick={() => onPassword(name)}
-              >
-                {t('newPassword')}
-              </button>
-              <button
-                type="button"
-                class="small danger"
-                aria-label={`${t('remove')} ${name}`}
-                onClick={() =>
-                  confirm(t('removeUserQuestion', { name })) &&
-                  void change({ change: 'remove', name })
-                }
-              >
-                {t('remove')}
-              </button>
+              />
+              <RowButton
+                text={t('remove')}
+                name={name}
+                question={t('removeUserQuestion', { name })}
+                isDanger
+                onClick={() => change({ change: 'remove', name })}
+              />
             </span>
           ),
           'action',

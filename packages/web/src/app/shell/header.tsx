@@ -1,5 +1,6 @@
 import type { ComponentChildren } from 'preact'
 import { useContext, useEffect, useRef, useState } from 'preact/hooks'
+import { optionsOf } from '../parts/form.tsx'
 import { useChain } from '../state/chain.ts'
 import { isStopped } from '../state/group-state.ts'
 import { type Language, useFormats, useText, WordingContext } from '../state/language.ts'
@@ -41,11 +42,7 @@ export function Header(props: {
           location.hash = linkTo(Number(currentTarget.value), '')
         }}
       >
-        {groups.map((one) => (
-          <option key={one} value={one}>
-            {groupName(names, one, t)}
-          </option>
-        ))}
+        {optionsOf(groups, (one) => groupName(names, one, t))}
       </select>
       <SearchField />
       <Height isNodeDown={props.isNodeDown} />

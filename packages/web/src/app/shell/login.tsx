@@ -1,7 +1,7 @@
 import { useEffect, useState } from 'preact/hooks'
 import type { SessionAnswer } from '../../server/login.ts'
 import { askServer, memberOf } from '../net/server.ts'
-import { Form, type FormValues } from '../parts/form.tsx'
+import { Form, type FormValues, InputField } from '../parts/form.tsx'
 import { Field } from '../parts/layout.tsx'
 import { type TextName, useText } from '../state/language.ts'
 
@@ -60,9 +60,7 @@ export function LoginPage(props: {
       )}
       {hasPasswords && (
         <Form class="stack" onSend={submit}>
-          <Field label={t('userName')}>
-            <input name="name" autoComplete="username" required />
-          </Field>
+          <InputField label={t('userName')} name="name" autoComplete="username" required />
           <Field label={t('password')}>
             <input name="password" type="password" autoComplete="current-password" required />
           </Field>

@@ -23,11 +23,10 @@ import { useChain } from '../state/chain.ts'
 import { useHasDocuments } from '../state/has-documents.ts'
 import { useText } from '../state/language.ts'
 import { useHasRole } from '../state/role.tsx'
-import { linkTo, type Route } from '../state/route.ts'
+import { linkTo, type PageProps, type Route } from '../state/route.ts'
 import { useApprovals, useHasRight } from '../state/service.ts'
 import { useSession } from '../state/session.ts'
 import { Icon, type IconName } from './icons.tsx'
-import type { PageProps } from './page-props.ts'
 
 const SECTIONS = [
   'sectionBusiness',

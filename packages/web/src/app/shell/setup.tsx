@@ -3,7 +3,7 @@ import type { ComponentChildren } from 'preact'
 import { useContext, useEffect, useState } from 'preact/hooks'
 import type { SetupState } from '../../server/setup.ts'
 import { askServer, memberOf } from '../net/server.ts'
-import { Form, type FormValues } from '../parts/form.tsx'
+import { Form, type FormValues, InputField } from '../parts/form.tsx'
 import { InvitationText } from '../parts/invitations.tsx'
 import { Field, Loading } from '../parts/layout.tsx'
 import { useText, WordingContext } from '../state/language.ts'
@@ -106,12 +106,8 @@ function SetupForms({ start }: { readonly start: (request: object) => Promise<vo
   return (
     <>
       <SetupForm title={t('createAlliance')} button={t('create')} onSend={create}>
-        <Field label={t('organisation')}>
-          <input name="name" required autoComplete="organization" />
-        </Field>
-        <Field label={t('allianceName')}>
-          <input name="title" required autoComplete="off" />
-        </Field>
+        <InputField label={t('organisation')} name="name" required autoComplete="organization" />
+        <InputField label={t('allianceName')} name="title" required />
         <Field label={t('otherBanks')} hint={t('otherBanksHint')}>
           <input name="banks" autoComplete="off" autoCapitalize="none" />
         </Field>
@@ -147,18 +143,14 @@ function SetupForm(props: {
       <h2>{title}</h2>
       <Form class="stack" onSend={onSend}>
         {children}
-        <Field label={t('displayName')} hint={t('displayNameHint')}>
-          <input name="displayName" autoComplete="off" />
-        </Field>
+        <InputField label={t('displayName')} hint={t('displayNameHint')} name="displayName" />
         <Field label={t('backupTo')} hint={t('backupToHint')}>
           <input name="backupTo" autoComplete="off" autoCapitalize="none" />
         </Field>
         <Field label={t('ownTrustee')} hint={t('ownTrusteeHint')}>
           <input name="trustee" autoComplete="off" autoCapitalize="none" />
         </Field>
-        <Field label={t('ownAddress')} hint={t('ownAddressHint')}>
-          <input name="host" autoComplete="off" />
-        </Field>
+        <InputField label={t('ownAddress')} hint={t('ownAddressHint')} name="host" />
         <button type="submit" class="main">
           {button}
         </button>

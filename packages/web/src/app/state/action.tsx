@@ -23,8 +23,8 @@ export interface Outcome {
 export interface Task {
   readonly isBusy: boolean
   readonly outcome: Outcome | undefined
-  /** `work` returns what to show. */
-  run(work: () => Promise<Outcome>): Promise<void>
+  /** `work` returns what to show, unless that is only "Done". */
+  run(work: () => Promise<Outcome | void>): Promise<void>
   clear(): void
 }
 
@@ -35,6 +35,7 @@ export interface Action extends Omit<Task, 'run'> {
 
 /** One change at a time, with its outcome. Errors are outcomes too. */
 export function useTask(): Task {
+  const t = useText()
   const [isBusy, setBusy] = useState(false)
   const [outcome, setOutcome] = useState<Outcome>()
   return {
@@ -45,7 +46,7 @@ export function useTask(): Task {
       setBusy(true)
       setOutcome(undefined)
       try {
-        setOutcome(await work())
+        setOutcome((await work()) ?? { isGood: true, text: t('done') })
       } catch (error) {
         setOutcome({ isGood: false, text: messageOf(error) })
       } finally {
@@ -146,6 +147,17 @@ export function OutcomeText({ action }: { readonly action: Pick<Task, 'isBusy' |
         <button type="button" onClick={() => void outcome.again?.()}>
           {t('sendAgainSafely')}
         </button>
+      )}
+    </div>
+  )
+}
+
+/** The outcome of a task that needs no block. */
+export function TaskOutcome({ task: { outcome } }: { readonly task: Pick<Task, 'outcome'> }) {
+  return (
+    <div role="status">
+      {outcome !== undefined && (
+        <p class={`notice ${outcome.isGood ? 'good' : 'bad'}`}>{outcome.text}</p>
       )}
     </div>
   )

@@ -42,3 +42,8 @@ export function useRoute(): Route {
   }, [])
   return readRoute(hash)
 }
+
+/** What every page receives: the parts of the address after its name. */
+export interface PageProps {
+  readonly args: readonly string[]
+}

@@ -15,7 +15,7 @@ import type { ServiceClient } from '@bcos-ts/service/internal'
 import { UsageError } from '@bcos-ts/shell/internal'
 import { replacePrivateFile } from '../private-files.ts'
 import { type Alert, type AlertSettings, readAlerts } from './alert-file.ts'
-import { BUSINESS_KINDS, readBusiness } from './business.ts'
+import { BUSINESS_KINDS, type BusinessKind, readBusiness } from './business.ts'
 import { chatBatch, ChatRateLimit } from './chat.ts'
 import { firstEventPosition, readEvents } from './events.ts'
 import { busyRobotText, testText, troubleText } from './texts.ts'
@@ -51,6 +51,23 @@ export interface AlertsInit extends WatcherInit {
   readonly service: () => ServiceClient | undefined
   readonly clock: Clock
   readonly random: RandomSource
+}
+
+/** For administrators: without the secret, and without the part of the address that is one. */
+export interface AlertView extends Pick<Alert, 'name' | 'format' | 'kinds' | 'event' | 'business'> {
+  readonly host: string
+  readonly open: readonly string[]
+  readonly waiting: number
+  readonly problem: string | undefined
+}
+
+export interface AlertsView {
+  readonly alerts: readonly AlertView[]
+  /** Those about which this console can tell. */
+  readonly kinds: Alert['kinds']
+  /** Empty without the service of a member. */
+  readonly businessKinds: readonly BusinessKind[]
+  readonly isStored: boolean
 }
 
 export class Alerts {
@@ -96,8 +113,7 @@ export class Alerts {
     await saved
   }
 
-  /** For administrators: without the secret, and without the part of the address that is one. */
-  view(): object {
+  view(): AlertsView {
     const alerts = Array.from(
       this.#alerts,
       ([{ name, url, format, kinds, event, business, open, waiting, language }, progress]) => ({

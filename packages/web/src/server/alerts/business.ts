@@ -19,6 +19,8 @@ export const BUSINESS_KINDS = [
   'transfer',
 ] as const
 
+export type BusinessKind = (typeof BUSINESS_KINDS)[number]
+
 export interface ChosenBusiness {
   readonly group: number
   readonly kinds: readonly Message['kind'][]

@@ -5,28 +5,31 @@ import { useId, useLayoutEffect, useRef } from 'preact/hooks'
 export function Dialog(props: {
   readonly title: string
   readonly onClose: () => void
+  /** For a form that confirms no order: its first field gets the focus, and a double click counts. */
+  readonly isPlain?: boolean
   readonly children: ComponentChildren
 }) {
+  const { isPlain = false } = props
   const [dialog, id] = [useRef<HTMLDialogElement>(null), useId()]
   useLayoutEffect(() => {
     const shown = dialog.current
     shown?.showModal()
-    shown?.querySelector('h2')?.focus()
+    if (!isPlain) shown?.querySelector('h2')?.focus()
   }, [])
   return (
     <dialog
       ref={dialog}
-      class="business"
+      class={isPlain ? undefined : 'business'}
       aria-labelledby={id}
       onClose={props.onClose}
       onClickCapture={(event) => {
         // The second click of a double click would hit a button that the user has not seen yet.
-        if (event.detail < 2 || !(event.target instanceof HTMLButtonElement)) return
+        if (isPlain || event.detail < 2 || !(event.target instanceof HTMLButtonElement)) return
         event.preventDefault()
         event.stopPropagation()
       }}
     >
-      <h2 id={id} tabIndex={-1}>
+      <h2 id={id} tabIndex={isPlain ? undefined : -1}>
         {props.title}
       </h2>
       {props.children}

@@ -1,13 +1,13 @@
-/**
- * The forms that prepare an order, and their fields. Parties and assets are chosen, never typed.
- * @module
- */
 import type { Asset, Party } from '@bcos-ts/service/internal'
 import type { ComponentChildren } from 'preact'
 import { useState } from 'preact/hooks'
 import type { Draft } from '../../net/orders.ts'
 import { readAmount } from '../../state/amounts.ts'
-import { Form, type FormValues } from '../form.tsx'
+/**
+ * The forms that prepare an order, and their fields. Parties and assets are chosen, never typed.
+ * @module
+ */
+import { Form, type FormValues, InputField } from '../form.tsx'
 import { Field, Loading } from '../layout.tsx'
 import { Waiting } from './cause.tsx'
 import { CloseButton, Dialog } from './dialog.tsx'
@@ -120,15 +120,13 @@ export function AmountField(props: {
 }) {
   const { label, name = 'amount', value = '', isOptional = false } = props
   return (
-    <Field label={label}>
-      <input
-        name={name}
-        defaultValue={value}
-        inputMode="decimal"
-        autoComplete="off"
-        required={!isOptional}
-      />
-    </Field>
+    <InputField
+      label={label}
+      name={name}
+      defaultValue={value}
+      inputMode="decimal"
+      required={!isOptional}
+    />
   )
 }
 

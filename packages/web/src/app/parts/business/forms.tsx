@@ -1,12 +1,12 @@
-/**
- * The forms of a clerk.
- * @module
- */
 import type { Asset, Balance, Receivable, Terms } from '@bcos-ts/service/internal'
 import { useRef } from 'preact/hooks'
 import type { Draft } from '../../net/orders.ts'
 import { useService } from '../../state/service.ts'
-import type { FormValues } from '../form.tsx'
+/**
+ * The forms of a clerk.
+ * @module
+ */
+import { type FormValues, InputField, optionsOf } from '../form.tsx'
 import { Field } from '../layout.tsx'
 import {
   AmountField,
@@ -125,9 +125,7 @@ export function InvoiceForm({ onDone }: FormProps) {
       </Field>
       <Choice label={b('asset')} name="asset" choices={assetChoices(words, assets)} isOptional />
       <AmountField label={b('amount')} isOptional />
-      <Field label={b('dueDate')}>
-        <input name="dueDate" type="date" max="9999-12-31" />
-      </Field>
+      <InputField label={b('dueDate')} name="dueDate" type="date" max="9999-12-31" />
       <Boxes legend={b('furtherReaders')} name="reader" choices={members} />
       <p class="note">{b('noteReaders')}</p>
     </DraftForm>
@@ -167,11 +165,7 @@ export function ValidityField() {
   return (
     <Field label={b('validFor')}>
       <select name="minutes">
-        {OFFER_MINUTES.map((minutes) => (
-          <option key={minutes} value={minutes}>
-            {durationText(b, minutes)}
-          </option>
-        ))}
+        {optionsOf(OFFER_MINUTES, (minutes) => durationText(b, minutes))}
       </select>
     </Field>
   )

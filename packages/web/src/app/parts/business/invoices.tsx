@@ -1,7 +1,3 @@
-/**
- * The invoices in tables: those that the member owes, those that it owns, and those of others. Each is in one of them.
- * @module
- */
 import type { Receivable, ReceivableFilter } from '@bcos-ts/service/internal'
 import { useContext, useState } from 'preact/hooks'
 import { readAllPages, readService } from '../../net/service.ts'
@@ -9,6 +5,11 @@ import { groupedAmount, isPositive, sumOf, sumsBy } from '../../state/amounts.ts
 import { useChain } from '../../state/chain.ts'
 import { ChangesContext, useService } from '../../state/service.ts'
 import { useRepeatedAnswer } from '../../state/use-answer.ts'
+import { optionsOf } from '../form.tsx'
+/**
+ * The invoices in tables: those that the member owes, those that it owns, and those of others. Each is in one of them.
+ * @module
+ */
 import { Badge, Panel } from '../layout.tsx'
 import { ItemTable } from '../table.tsx'
 import { isOpenState } from './cause-text.ts'
@@ -70,9 +71,7 @@ export function InvoicesPanel(props: { readonly mayAct: boolean; readonly isOfGr
       aria-label={b('whichInvoices')}
       onChange={({ currentTarget }) => choose(currentTarget.selectedIndex)}
     >
-      {VIEWS.map((one) => (
-        <option key={one}>{b(one)}</option>
-      ))}
+      {optionsOf(VIEWS, b)}
     </select>
   )
   return (

@@ -3,7 +3,7 @@ import type { Page } from '@bcos-ts/service/internal'
 import type { ComponentChildren } from 'preact'
 import type { Answer } from '../../state/use-answer.ts'
 import { Panel } from '../layout.tsx'
-import { CursorPager, type Cursors, useCursors } from '../pager.tsx'
+import { CursorPager, type Cursors, useCursors } from '../table.tsx'
 import { Cause, Waiting } from './cause.tsx'
 import { useWords } from './words.ts'
 

@@ -14,7 +14,7 @@ import { OnlyForWriters } from '../../state/rights.tsx'
 import { useReader } from '../../state/signer.tsx'
 import { ArgumentFields } from '../argument-fields.tsx'
 import { EventTable } from '../events.tsx'
-import { Form, type FormValues } from '../form.tsx'
+import { Form, type FormValues, TaskButton } from '../form.tsx'
 import { Panel } from '../layout.tsx'
 import { TransactionLink } from '../references.tsx'
 
@@ -125,9 +125,7 @@ function WriteForm({ contract, item }: FormProps) {
       <summary>{name}</summary>
       <Form class="row" onSend={send}>
         <ArgumentFields inputs={inputs} />
-        <button type="submit" disabled={action.isBusy}>
-          {t('signAndSend')}
-        </button>
+        <TaskButton task={action} text={t('signAndSend')} />
       </Form>
       <OutcomeText action={action} />
       {receipt !== undefined && (

@@ -6,9 +6,8 @@ import { useText } from '../../state/language.ts'
 import { linkTo } from '../../state/route.ts'
 import { useAnswer } from '../../state/use-answer.ts'
 import { Loading, Panel } from '../layout.tsx'
-import { CursorPager, useCursors } from '../pager.tsx'
 import { Ago } from '../references.tsx'
-import { ItemTable } from '../table.tsx'
+import { CursorPager, ItemTable, useCursors } from '../table.tsx'
 import { Publisher } from './origin.tsx'
 
 const PAGE = 10

@@ -8,7 +8,7 @@ import { useChain } from '../../state/chain.ts'
 import { type KnownContract, refreshContract } from '../../state/contracts.ts'
 import { orNothing } from '../../state/decoding.ts'
 import { useText } from '../../state/language.ts'
-import { Form, type FormValues } from '../form.tsx'
+import { Form, type FormValues, InputField, TaskButton } from '../form.tsx'
 import { Field, Panel } from '../layout.tsx'
 
 type Props = { readonly address?: string; readonly contract?: KnownContract | undefined }
@@ -26,9 +26,7 @@ export function RegisterPanel({ address, contract }: Props) {
         <summary>{t('showForm')}</summary>
         <Form class="stack" onSend={register}>
           {address === undefined && (
-            <Field label={t('address')}>
-              <input name="address" required autoComplete="off" spellcheck={false} />
-            </Field>
+            <InputField label={t('address')} name="address" required spellcheck={false} />
           )}
           <Field label={t('contractName')}>
             <input name="name" required autoComplete="off" defaultValue={contract?.name} />
@@ -48,9 +46,7 @@ export function RegisterPanel({ address, contract }: Props) {
             <input type="checkbox" name="source" />
             {t('publishBuildSource')}
           </label>
-          <button type="submit" disabled={action.isBusy}>
-            {t('signAndPublish')}
-          </button>
+          <TaskButton task={action} text={t('signAndPublish')} />
         </Form>
       </details>
       <OutcomeText action={action} />

@@ -7,8 +7,8 @@ import { useText } from '../../state/language.ts'
 import { storedSources, storeSources } from '../../state/sources.ts'
 import { CodeEditor } from '../code-editor.tsx'
 import { chosenEncoding, EncodingMenu } from '../encoding-menu.tsx'
-import { Form, type FormValues } from '../form.tsx'
-import { Field, Panel } from '../layout.tsx'
+import { Form, type FormValues, InputField } from '../form.tsx'
+import { Panel } from '../layout.tsx'
 import { FileList } from './file-list.tsx'
 
 type Files = ReadonlyMap<string, string>
@@ -111,9 +111,7 @@ function FileTools(props: ToolProps) {
   }
   return (
     <Form class="row" onSend={add}>
-      <Field label={t('newFile')}>
-        <input name="file" required placeholder="Token.sol" autoComplete="off" />
-      </Field>
+      <InputField label={t('newFile')} name="file" required placeholder="Token.sol" />
       <button type="submit">{t('create')}</button>
       <EncodingMenu />
       <Upload {...props} isFolder={false} />

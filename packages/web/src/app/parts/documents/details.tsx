@@ -1,16 +1,23 @@
 import { withoutBidi } from '@bcos-ts/common/internal'
 import { Documents, type ListedDocument } from '@bcos-ts/sdk'
 import { useState } from 'preact/hooks'
-import { type Outcome, outcomeOf, OutcomeText, useAction, useTask } from '../../state/action.tsx'
+import {
+  type Outcome,
+  outcomeOf,
+  OutcomeText,
+  TaskOutcome,
+  useAction,
+  useTask,
+} from '../../state/action.tsx'
 import { useChain } from '../../state/chain.ts'
 import { download } from '../../state/download.ts'
 import { useFormats, useText } from '../../state/language.ts'
 import { useMayWrite } from '../../state/rights.tsx'
 import { useHasRole } from '../../state/role.tsx'
 import { useAnswer } from '../../state/use-answer.ts'
+import { TaskButton } from '../form.tsx'
 import { Facts, Loading, PageTitle, Panel } from '../layout.tsx'
 import { AddressLink, BlockLink, Copyable } from '../references.tsx'
-import { TaskOutcome } from '../task-outcome.tsx'
 import { LongText } from '../values.tsx'
 import { DocumentName } from './name.tsx'
 import { Recipients, useDocuments } from './shared.tsx'
@@ -85,9 +92,7 @@ function Content({ id }: { readonly id: string }) {
     <>
       {file === undefined ? (
         <p>
-          <button type="button" disabled={task.isBusy} onClick={() => void task.run(read)}>
-            {t('documentRead')}
-          </button>{' '}
+          <TaskButton task={task} text={t('documentRead')} onClick={() => task.run(read)} />{' '}
           {task.isBusy && <progress aria-label={t('documentRead')} value={progress} />}
         </p>
       ) : (
@@ -131,9 +136,7 @@ function Erase({
   }
   return (
     <div>
-      <button type="button" disabled={action.isBusy} onClick={() => void erase()}>
-        {t('documentErase')}
-      </button>
+      <TaskButton task={action} text={t('documentErase')} onClick={erase} />
       <OutcomeText action={action} />
     </div>
   )

@@ -1,16 +1,15 @@
 import { csvParts, documentRows } from '@bcos-ts/sdk/internal/audit'
-import { type Outcome, useTask } from '../../state/action.tsx'
+import { TaskOutcome, useTask } from '../../state/action.tsx'
 import { useChain } from '../../state/chain.ts'
 import { download } from '../../state/download.ts'
 import { useFormats, useText } from '../../state/language.ts'
 import { OnlyForWriters } from '../../state/rights.tsx'
 import { linkTo } from '../../state/route.ts'
 import { UnlockBar } from '../auditor-key.tsx'
+import { TaskButton } from '../form.tsx'
 import { Loading, PageTitle, Panel } from '../layout.tsx'
-import { CursorPager, useCursors } from '../pager.tsx'
 import { AddressLink } from '../references.tsx'
-import { ItemTable } from '../table.tsx'
-import { TaskOutcome } from '../task-outcome.tsx'
+import { CursorPager, ItemTable, useCursors } from '../table.tsx'
 import { DocumentName } from './name.tsx'
 import { SendPanel } from './send.tsx'
 import { Recipients, useDocuments } from './shared.tsx'
@@ -26,19 +25,16 @@ export function List() {
   const task = useTask()
   if (listed === undefined) return <Loading error={error} />
   const older = listed.at(-1)?.position ?? 0
-  const exportAll = async (): Promise<Outcome> => {
+  const exportAll = async (): Promise<void> => {
     const parts: string[] = []
     for await (const { text } of csvParts(documentRows(client, names.organisations), ['document']))
       parts.push(text)
     download(new Blob(parts, { type: 'text/csv' }), 'documents.csv')
-    return { isGood: true, text: t('done') }
   }
   return (
     <>
       <PageTitle title={t('documentsPage')}>
-        <button type="button" disabled={task.isBusy} onClick={() => void task.run(exportAll)}>
-          {t('documentsExport')}
-        </button>
+        <TaskButton task={task} text={t('documentsExport')} onClick={() => task.run(exportAll)} />
       </PageTitle>
       <UnlockBar />
       <TaskOutcome task={task} />

@@ -6,7 +6,7 @@ import { useClosedGroup } from '../../state/closed-group.ts'
 import { useText } from '../../state/language.ts'
 import { accountName } from '../../state/names.ts'
 import { useAnswer } from '../../state/use-answer.ts'
-import { Form, type FormValues } from '../form.tsx'
+import { Form, type FormValues, InputField, TaskButton } from '../form.tsx'
 import { Field, Loading, Panel } from '../layout.tsx'
 
 const MEBIBYTE = 1_048_576
@@ -92,14 +92,10 @@ export function SendPanel({ onSent }: { readonly onSent: () => void }) {
             )
           })}
         </div>
-        <Field label={t('documentDays')}>
-          <input name="days" type="number" min={1} max={36_500} />
-        </Field>
+        <InputField label={t('documentDays')} name="days" type="number" min={1} max={36_500} />
         <p class="note">{t('documentSpace', space)}</p>
         <div>
-          <button type="submit" disabled={action.isBusy}>
-            {t('signAndSend')}
-          </button>{' '}
+          <TaskButton task={action} text={t('signAndSend')} />{' '}
           {action.isBusy && <progress aria-label={t('documentSend')} value={progress} />}
         </div>
       </Form>

@@ -3,8 +3,7 @@ import { useChain } from '../../state/chain.ts'
 import { useText } from '../../state/language.ts'
 import { linkTo } from '../../state/route.ts'
 import { Badge } from '../layout.tsx'
-import { usePages } from '../pager.tsx'
-import { ItemTable } from '../table.tsx'
+import { ItemTable, usePages } from '../table.tsx'
 import { LongText } from '../values.tsx'
 
 const PAGE = 25

@@ -1,0 +1,34 @@
+import type { ComponentChildren } from 'preact'
+import type { WebRole } from '../../server/roles.ts'
+import { type Translate, useText } from '../state/language.ts'
+/**
+ * What the panels of users, API tokens and alerts have in common.
+ * @module
+ */
+import { Form, type FormValues, optionsOf, TaskButton } from './form.tsx'
+
+/** Adds or changes an entry. */
+export function SettingForm(props: {
+  readonly title: ComponentChildren
+  readonly isBusy?: boolean
+  readonly onSend: (values: FormValues) => Promise<void>
+  readonly onCancel: () => void
+  readonly children: ComponentChildren
+}) {
+  const t = useText()
+  return (
+    <Form class="stack" onSend={props.onSend}>
+      <h3>{props.title}</h3>
+      {props.children}
+      <div class="row">
+        <TaskButton task={props} text={t('saveSetting')} class="main" />
+        <button type="button" onClick={props.onCancel}>
+          {t('cancel')}
+        </button>
+      </div>
+    </Form>
+  )
+}
+
+export const roleOptions = (t: Translate, roles: readonly WebRole[]) =>
+  optionsOf(roles, (role) => t(`${role}User`))
