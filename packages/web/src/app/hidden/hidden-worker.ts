@@ -17,7 +17,7 @@ import {
   readHiddenPayment,
   reportHiddenAsset,
 } from '@bcos-ts/privacy/internal'
-import { decodeAbi, decodeEvent, type DecodedAbiValue } from '@bcos-ts/protocol/abi'
+import { decodeAbi, decodeEvent } from '@bcos-ts/protocol/abi'
 import { needsKey } from './acts.ts'
 import { perform } from './perform.ts'
 import type {
@@ -26,45 +26,36 @@ import type {
   HiddenAnswer,
   HiddenJob,
   HiddenQuestion,
-  WorkerCall,
+  Services,
 } from './read-hidden.ts'
 
 const post = (message: FromWorker): void => self.postMessage(message, {})
 let onAnswer: ((answer: CallAnswer) => void) | undefined
 
-async function ask(call: WorkerCall): Promise<readonly DecodedAbiValue[]> {
-  const given = await new Promise<CallAnswer>((resolve) => {
-    onAnswer = resolve
-    post(call)
-  })
-  if ('values' in given) return given.values
-  throw new BcosError(given.code, given.message, { details: {} })
+/** A service of the page for the contract at an address. */
+function remote<TName extends keyof Services>(at: string, service: TName): Services[TName] {
+  const ask = async (...args: readonly unknown[]): Promise<unknown> => {
+    const given = await new Promise<CallAnswer>((resolve) => {
+      onAnswer = resolve
+      post({ at, service, args })
+    })
+    if ('value' in given) return given.value
+    throw new BcosError(given.code, given.message, { details: {} })
+  }
+  // oxlint-disable-next-line typescript/no-unsafe-type-assertion -- the page answers with the result of this service
+  return ask as Services[TName]
 }
 
 function contractOf(address: string, at = HIDDEN_ASSET_ADDRESS): HiddenAssetContract<string> {
   return {
     account: { address },
     at: (other) => contractOf(address, other),
-    read: (call) => ask({ call, at, kind: 'read' }),
-    write: async (call) => String(await ask({ call, at, kind: 'write' })),
-    whyNotCallable: async (call) => String(await ask({ call, at, kind: 'check' })) || undefined,
-    hasCode: async () =>
-      (await ask({ call: { signature: '', values: [] }, at, kind: 'code' }))[0] === true,
-    transactionsIn: async (block) =>
-      (await ask({ call: { signature: '', values: [block] }, at, kind: 'block' })).map((text) =>
-        transactionOf(String(text)),
-      ),
+    read: remote(at, 'read'),
+    write: remote(at, 'write'),
+    whyNotCallable: remote(at, 'whyNotCallable'),
+    hasCode: remote(at, 'hasCode'),
+    transactionsIn: remote(at, 'transactionsIn'),
   }
-}
-
-function logOf(log: string) {
-  const [address = '', data = '', ...topics] = log.split(',')
-  return { address, data: fromHex(data), topics: topics.map((one) => fromHex(one)) }
-}
-
-function transactionOf(text: string) {
-  const [result = '', to = '', input = '', ...logs] = text.split(' ')
-  return { result, to, input: fromHex(input), logs: logs.map(logOf) }
 }
 
 const contract = contractOf('')
@@ -77,14 +68,8 @@ async function answer({
 }: HiddenJob): Promise<HiddenAnswer> {
   const keyIn = (file: Uint8Array): Uint8Array => openKeyFile(file).open(password).secretKey
   if ('act' in question) {
-    const deploy = async (codeFor: (suite: string) => Uint8Array): Promise<string> =>
-      String(
-        await ask({
-          call: { signature: '', values: [codeFor(suiteName)] },
-          at: '',
-          kind: 'deploy',
-        }),
-      )
+    const deploy = (codeFor: (suite: string) => Uint8Array) =>
+      remote('', 'deploy')(codeFor(suiteName))
     const viewingKey = needsKey(question.act) ? keyIn(key) : key
     return {
       records: [],

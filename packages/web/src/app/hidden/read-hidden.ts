@@ -1,7 +1,6 @@
-import { to0x, bareHex, isBcosError, messageOf } from '@bcos-ts/common/internal'
+import { bareHex, isBcosError, messageOf } from '@bcos-ts/common/internal'
 import type { SuiteName } from '@bcos-ts/crypto'
 import type { HiddenBacking, HiddenEvent, ListedPayment } from '@bcos-ts/privacy/internal'
-import type { DecodedAbiValue } from '@bcos-ts/protocol/abi'
 import { addressOfNative } from '@bcos-ts/protocol/internal/contracts'
 import {
   isOutcomeUnknown,
@@ -10,6 +9,7 @@ import {
   type NativeUser,
   type ReceiptLog,
 } from '@bcos-ts/sdk'
+import { memberOf } from '../net/server.ts'
 import type { ActOrder, ActResult } from './acts.ts'
 
 /** Of the native contract `HiddenAsset`. The package `privacy` is loaded only by the worker. */
@@ -49,17 +49,34 @@ export interface HiddenAnswer {
   readonly isOfBlock?: boolean
 }
 
-/** The worker has no connection and no key of an account, so the page calls contracts for it. */
-export interface WorkerCall {
-  readonly call: NativeCall
-  readonly at: string
-  /** `deploy` has the code as its only value, and `block` the number. */
-  readonly kind: 'read' | 'write' | 'check' | 'code' | 'block' | 'deploy'
+/** The worker has no connection and no key of an account, so the page calls contracts for it. A write gives the hash of its transaction. */
+function servicesOf(contract: NativeContract) {
+  return {
+    read: (call: NativeCall) => contract.read(call),
+    write: async (call: NativeCall) => (await contract.write(call)).receipt.transactionHash,
+    whyNotCallable: (call: NativeCall) => contract.whyNotCallable(call),
+    hasCode: () => contract.hasCode(),
+    transactionsIn: async (block: number) =>
+      (await contract.transactionsIn(block)).map(({ result, to, input, logs }) => ({
+        result: result.receipt.transactionHash,
+        to,
+        input,
+        logs,
+      })),
+    deploy: async (code: Uint8Array) => (await contract.deploy(() => code)).receipt.transactionHash,
+  }
 }
 
-/** A write gives the hash of its transaction. */
+export type Services = ReturnType<typeof servicesOf>
+
+export interface WorkerCall {
+  readonly at: string
+  readonly service: keyof Services
+  readonly args: readonly unknown[]
+}
+
 export type CallAnswer =
-  | { readonly values: readonly DecodedAbiValue[] }
+  | { readonly value: unknown }
   | { readonly code: string; readonly message: string }
 
 export type FromWorker =
@@ -69,30 +86,6 @@ export type FromWorker =
 
 /** Sending only these again would look as if the whole act were done. */
 const PREPARATION = /^(?:approve|announceKey|tallyRecords|paymentAt|versionOf)\(/
-
-type Service = (contract: NativeContract, call: NativeCall) => Promise<readonly DecodedAbiValue[]>
-const SERVICES: Readonly<Record<WorkerCall['kind'], Service>> = {
-  read: (contract, call) => contract.read(call),
-  write: async (contract, call) => [(await contract.write(call)).receipt.transactionHash],
-  check: async (contract, call) => [(await contract.whyNotCallable(call)) ?? ''],
-  code: async (contract) => [await contract.hasCode()],
-  // Each transaction is a list of texts: its hash, receiver and input, and then for each log its address, data and topics.
-  block: async (contract, { values: [block] }) =>
-    (await contract.transactionsIn(Number(block))).map(({ result, to, input, logs }) =>
-      [
-        result.receipt.transactionHash,
-        to,
-        to0x(input),
-        ...logs.map(({ address, data, topics }) =>
-          [address, ...[data, ...topics].map((one) => to0x(one))].join(),
-        ),
-      ].join(' '),
-    ),
-  deploy: async (contract, { values: [code] }) => [
-    (await contract.deploy(() => (code instanceof Uint8Array ? code : new Uint8Array()))).receipt
-      .transactionHash,
-  ],
-}
 
 /** Runs a thread, which ends with its key when it has answered, or at the signal. */
 export function readHidden(
@@ -104,15 +97,15 @@ export function readHidden(
   const post = (message: HiddenJob | CallAnswer): void => worker.postMessage(message, [])
   return new Promise<HiddenAnswer>((resolve, reject) => {
     let failure: unknown
-    const serve = async ({ call, at, kind }: WorkerCall): Promise<void> => {
+    const serve = async ({ at, service, args }: WorkerCall): Promise<void> => {
       const contract = new NativeContract(user, bareHex(at).toLowerCase())
       onCall?.()
       try {
-        post({ values: await SERVICES[kind](contract, call) })
+        post({ value: await Reflect.apply(servicesOf(contract)[service], undefined, args) })
       } catch (error) {
         failure = error
         const isLost = isOutcomeUnknown(error) && !isBcosError(failure, 'SDK_TRANSACTION_REFUSED')
-        if (!isOutcomeUnknown(error) || !PREPARATION.test(call.signature))
+        if (!isOutcomeUnknown(error) || !PREPARATION.test(memberOf(args[0], 'signature')))
           post({ code: isBcosError(error) ? error.code : '', message: messageOf(error) })
         else if (isLost) resolve({ records: [] })
         else reject(new Error(error.message.split(' - It is not known')[0]))
@@ -122,7 +115,7 @@ export function readHidden(
     worker.addEventListener('error', ({ message }) => reject(new Error(message)))
     worker.addEventListener('message', ({ data }: MessageEvent<FromWorker>) => {
       if ('found' in data) resolve(data.found)
-      else if ('call' in data) void serve(data)
+      else if ('service' in data) void serve(data)
       else
         reject(
           failure instanceof Error && failure.message === data.problem

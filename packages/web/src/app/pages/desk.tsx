@@ -27,18 +27,13 @@ export function DeskPage() {
     <PageTitle title={t('desk')}>
       {mayAct ? (
         <div class="row">
-          <FormButton text={b('pay')} class="main" form={(onDone) => <PayForm onDone={onDone} />} />
+          <FormButton text={b('pay')} class="main" form={<PayForm />} />
           <a class="button plain" href={linkTo(chain.groupId, 'list')}>
             {b('payList')}
           </a>
           <TransferButton />
-          {hasDocuments && (
-            <FormButton
-              text={b('sendInvoice')}
-              form={(onDone) => <InvoiceForm onDone={onDone} />}
-            />
-          )}
-          <FormButton text={b('redeem')} form={(onDone) => <RedeemForm onDone={onDone} />} />
+          {hasDocuments && <FormButton text={b('sendInvoice')} form={<InvoiceForm />} />}
+          <FormButton text={b('redeem')} form={<RedeemForm />} />
         </div>
       ) : (
         <p class="note">{t('onlyReads')}</p>

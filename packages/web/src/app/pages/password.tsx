@@ -25,12 +25,7 @@ export function PasswordPage() {
           <Field label={t('presentPassword')}>
             <input name="present" type="password" required autoComplete="current-password" />
           </Field>
-          <PasswordFields
-            name="password"
-            label={t('nextPassword')}
-            again={t('passwordAgain')}
-            hint={t('passwordRule')}
-          />
+          <PasswordFields label={t('nextPassword')} />
           <div class="row">
             <TaskButton task={task} text={t('saveSetting')} class="main" />
           </div>

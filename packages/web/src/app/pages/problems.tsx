@@ -1,11 +1,10 @@
-import { useContext } from 'preact/hooks'
 import type { Problem } from '../../server/problem.ts'
-import { askServer } from '../net/server.ts'
+import { callServer } from '../net/server.ts'
 import { Badge, Facts, Loading, PageTitle, Panel } from '../parts/layout.tsx'
 import { NodeLabel } from '../parts/references.tsx'
 import { useChain } from '../state/chain.ts'
 import { loadProgress, type Sealer } from '../state/group-state.ts'
-import { type TextName, useFormats, useText, WordingContext } from '../state/language.ts'
+import { type TextName, useFormats, useLanguage, useText } from '../state/language.ts'
 import { useSession } from '../state/session.ts'
 import { useAnswer, useRepeatedAnswer } from '../state/use-answer.ts'
 import { FINDINGS_ZH, REASONS_ZH } from '../texts/findings.ts'
@@ -103,7 +102,7 @@ function FindingText({
   readonly finding: Problem
   readonly part: 'check' | 'detail' | 'remedy'
 }) {
-  const { language } = useContext(WordingContext)
+  const language = useLanguage()
   const { code = '', values = {} } = finding.messages?.[part] ?? {}
   const text = language === 'zh' ? FINDINGS_ZH[code] : undefined
   if (text === undefined) return <bdi lang="en">{finding[part]}</bdi>
@@ -114,11 +113,7 @@ function FindingText({
 
 function FindingsPanel() {
   const t = useText()
-  const answer = useAnswer(async () => {
-    const { body } = await askServer('examine', {})
-    // oxlint-disable-next-line typescript/no-unsafe-type-assertion -- the server of this page answers
-    return Array.isArray(body) ? (body as readonly Problem[]) : []
-  }, [])
+  const answer = useAnswer(() => callServer<readonly Problem[]>('examine', {}), [])
   const findings = (answer.value ?? []).toSorted(
     (a, b) => ORDER.indexOf(a.state) - ORDER.indexOf(b.state),
   )
@@ -141,7 +136,7 @@ function FindingsPanel() {
               {t('findingColon')}
               <FindingText finding={finding} part="detail" />
               {finding.remedy !== undefined && (
-                <p class="remedy">
+                <p class="note">
                   <FindingText finding={finding} part="remedy" />
                 </p>
               )}

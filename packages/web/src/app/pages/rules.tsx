@@ -1,6 +1,6 @@
 import type { Asset } from '@bcos-ts/service/internal'
 import type { Draft } from '../net/orders.ts'
-import { AmountField, assetChoices, Choice, DraftForm, moneyIn } from '../parts/business/fields.tsx'
+import { AmountField, AssetField, DraftForm, moneyIn } from '../parts/business/fields.tsx'
 import { ApprovalsPanel } from '../parts/business/operation-panels.tsx'
 import { Orders } from '../parts/business/orders.tsx'
 import { RedemptionsPanel } from '../parts/business/redemptions.tsx'
@@ -96,7 +96,7 @@ function IssuePanel({ assets }: { readonly assets: readonly Asset[] }) {
   return (
     <Panel title={b('issueMoney')}>
       <DraftForm draftOf={draftOf}>
-        <Choice label={b('asset')} name="asset" choices={assetChoices(words, assets)} />
+        <AssetField assets={assets} />
         <AmountField label={b('amount')} />
       </DraftForm>
     </Panel>

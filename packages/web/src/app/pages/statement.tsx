@@ -1,12 +1,11 @@
-import { systemClock } from '@bcos-ts/common'
 import type { Holding, Movement, Statement } from '@bcos-ts/service/internal'
-import { useContext, useState } from 'preact/hooks'
+import { useState } from 'preact/hooks'
 import { fetchService, type Query, readService, serviceUrl } from '../net/service.ts'
 import { Waiting } from '../parts/business/cause.tsx'
-import { assetChoices, Choice, CHOICES_MS, partyChoices } from '../parts/business/fields.tsx'
+import { AssetField, Choice, partyChoices, useChoices } from '../parts/business/fields.tsx'
 import { Gaps } from '../parts/business/list.tsx'
 import { Reference } from '../parts/business/money-panels.tsx'
-import { assetText, invoiceText, partText, useWords } from '../parts/business/words.ts'
+import { assetText, invoiceText, partText, todayText, useWords } from '../parts/business/words.ts'
 import { Form, type FormValues, InputField } from '../parts/form.tsx'
 import { Facts, PageTitle, Panel } from '../parts/layout.tsx'
 import { TransactionLink } from '../parts/references.tsx'
@@ -14,16 +13,16 @@ import { Table, usePages } from '../parts/table.tsx'
 import { groupedAmount, isPositive, sumOf } from '../state/amounts.ts'
 import { useChain } from '../state/chain.ts'
 import { download } from '../state/download.ts'
-import { translatorOf, useText, WordingContext } from '../state/language.ts'
-import { useService } from '../state/service.ts'
+import { useLanguage, useText } from '../state/language.ts'
 import { useSession } from '../state/session.ts'
+import { translatorOf } from '../state/translator.ts'
 import { useAnswer } from '../state/use-answer.ts'
 import { en, zh } from '../texts/statement.ts'
 
 const ROWS = 100
 const TRANSLATORS = { en: translatorOf(en, 'en'), zh: translatorOf(zh, 'zh') }
 
-const useStatementText = () => TRANSLATORS[useContext(WordingContext).language]
+const useStatementText = () => TRANSLATORS[useLanguage()]
 const isZero = (amount: string): boolean => !/[1-9]/.test(amount)
 const clockTime = (time: string): string => time.slice(0, 19).replace('T', ' ')
 
@@ -46,38 +45,34 @@ function queryOf({ text }: FormValues): Query {
 /** The balances and movements of one account in a period. */
 export function StatementPage() {
   const [t, s, words, { role }] = [useText(), useStatementText(), useWords(), useSession()]
-  const [parties, assets] = [
-    useService('parties', {}, CHOICES_MS),
-    useService('assets', {}, CHOICES_MS),
-  ]
+  const [parties, assets] = [useChoices('parties'), useChoices('assets')]
   const [query, setQuery] = useState<Query>()
-  const accounts = parties.value?.items
-    .filter(({ isOwn }) => isOwn || role !== 'clerk')
+  const accounts = parties.items
+    ?.filter(({ isOwn }) => isOwn || role !== 'clerk')
     .toSorted((a, b) => Number(b.isOwn) - Number(a.isOwn))
-  const now = new Date(systemClock.nowMs())
-  const today = new Date(now.getTime() - 60_000 * now.getTimezoneOffset())
-    .toISOString()
-    .slice(0, 10)
+  const today = todayText()
   return (
     <>
       <PageTitle title={t('statement')} />
       <Panel>
         <Form class="row" onSend={(values) => setQuery(queryOf(values))}>
-          <Choice label={s('account')} name="account" choices={partyChoices(words, accounts)} />
-          <Choice
-            label={words.b('asset')}
-            name="asset"
-            choices={assetChoices(words, assets.value?.items)}
-          />
+          <Choice label={t('account')} name="account" choices={partyChoices(words, accounts)} />
+          <AssetField assets={assets.items} />
           <InputField
-            label={s('since')}
+            label={t('periodFrom')}
             name="since"
             type="date"
             required
             max={today}
             defaultValue={`${today.slice(0, 8)}01`}
           />
-          <InputField label={s('until')} name="until" type="date" required defaultValue={today} />
+          <InputField
+            label={t('periodTo')}
+            name="until"
+            type="date"
+            required
+            defaultValue={today}
+          />
           <button type="submit" class="main">
             {s('show')}
           </button>
@@ -240,7 +235,7 @@ function Movements(statement: Statement) {
       <Table
         label={t('statement')}
         columns={[
-          { title: s('time') },
+          { title: t('time') },
           { title: s('kind') },
           { title: s('party') },
           { title: b('reference') },

@@ -1,11 +1,11 @@
-import { useContext, useState } from 'preact/hooks'
+import { useState } from 'preact/hooks'
 import type { AlertsView, AlertView } from '../../server/alerts/alerts.ts'
 import type { BusinessKind } from '../../server/alerts/business.ts'
 import { STATE_KINDS, type StateKind } from '../../server/alerts/watcher.ts'
 import { callServer } from '../net/server.ts'
 import { TaskOutcome, useTask } from '../state/action.tsx'
 import { useChain } from '../state/chain.ts'
-import { useText, WordingContext } from '../state/language.ts'
+import { useLanguage, useText } from '../state/language.ts'
 import { useRepeatedAnswer } from '../state/use-answer.ts'
 import { type FormValues, InputField, optionsOf, RowButton } from './form.tsx'
 import { Badge, Field, Loading, Panel } from './layout.tsx'
@@ -174,7 +174,7 @@ function AlertForm(props: {
   readonly onCancel: () => void
 }) {
   const t = useText()
-  const { language } = useContext(WordingContext)
+  const language = useLanguage()
   const { groupId: group } = useChain()
   const [isRobot, setRobot] = useState(false)
   const [business, setBusiness] = useState<readonly BusinessKind[]>([])

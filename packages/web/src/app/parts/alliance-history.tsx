@@ -1,7 +1,7 @@
 import { type AllianceView, type HistoryEvent, historyText } from '@bcos-ts/alliance/internal'
-import { useContext, useState } from 'preact/hooks'
+import { useState } from 'preact/hooks'
 import { alliance } from '../net/alliance.ts'
-import { useFormats, WordingContext } from '../state/language.ts'
+import { useFormats, useLanguage, useText } from '../state/language.ts'
 import { linkTo } from '../state/route.ts'
 import { useRepeatedAnswer } from '../state/use-answer.ts'
 import { HISTORY_ZH } from '../texts/alliance.ts'
@@ -13,7 +13,7 @@ const PAGE = 20
 
 /** Who did what in the alliance, the newest first. */
 export function HistoryPanel({ view }: { readonly view: AllianceView }) {
-  const { t, language } = useContext(WordingContext)
+  const [t, language] = [useText(), useLanguage()]
   const { time, number } = useFormats()
   const [page, setPage] = useState(0)
   const names = view.members.map(({ displayName }) => displayName).join()
@@ -39,7 +39,7 @@ export function HistoryPanel({ view }: { readonly view: AllianceView }) {
           items={events.slice(page * PAGE, (page + 1) * PAGE)}
           columns={[
             [t('time'), (event) => time(event.timeMs)],
-            [t('event'), (event) => <span class="wrapping">{sentence(event)}</span>],
+            [t('event'), (event) => <span class="long">{sentence(event)}</span>],
             [
               t('block'),
               (event) =>

@@ -10,7 +10,8 @@ import { useUnlock } from '../state/unlock.tsx'
 import { useAnswer } from '../state/use-answer.ts'
 import { TransferList } from './chain-lists.tsx'
 import { Form, type FormValues, InputField } from './form.tsx'
-import { Field, Loading, Panel } from './layout.tsx'
+import { Loading, Panel } from './layout.tsx'
+import { FilePasswordField } from './password-fields.tsx'
 
 /** Unlocks with the keys of the organisation, or locks again. It is absent if the user can do neither. */
 export function UnlockBar() {
@@ -79,9 +80,7 @@ export function AuditorKey() {
     <>
       <Form class="row" onSend={load}>
         <InputField label={t('hiddenKey')} name="key" type="file" required />
-        <Field label={t('keyFilePassword')} hint={t('ifEncrypted')}>
-          <input name="password" type="password" autoComplete="off" />
-        </Field>
+        <FilePasswordField />
         <button type="submit">{t('auditorKeyLoad')}</button>
       </Form>
       <Loading error={error} isQuiet />

@@ -21,6 +21,7 @@ import { type KeyFile, useUnlock } from '../state/unlock.tsx'
 import { Amount } from './chain-lists.tsx'
 import { Form, type FormValues, InputField } from './form.tsx'
 import { Badge, Field, Loading, Panel } from './layout.tsx'
+import { FilePasswordField } from './password-fields.tsx'
 import { AddressLink, BlockLink } from './references.tsx'
 import { ItemTable, usePages } from './table.tsx'
 
@@ -158,9 +159,7 @@ function HiddenReader(props: {
           <Field label={t('hiddenKey')}>
             <input name="key" type="file" required={loaded === undefined} />
           </Field>
-          <Field label={t('keyFilePassword')} hint={t('ifEncrypted')}>
-            <input name="password" type="password" autoComplete="off" />
-          </Field>
+          <FilePasswordField />
           <button type="submit" class="main" disabled={reads !== undefined}>
             {t('hiddenRead')}
           </button>

@@ -24,6 +24,7 @@ import { AuditorNotice } from './business/cause.tsx'
 import { Form, type FormValues, optionsOf } from './form.tsx'
 import { Backing, HiddenAmount, Records } from './hidden-payments.tsx'
 import { Badge, Facts, Field, Panel } from './layout.tsx'
+import { FilePasswordField } from './password-fields.tsx'
 import { AddressLink } from './references.tsx'
 import { ItemTable } from './table.tsx'
 
@@ -102,9 +103,7 @@ export function HiddenWalletPanel() {
           <Field label={t(keyLabel)}>
             <input name="key" type="file" required disabled={!needsKey(act)} />
           </Field>
-          <Field label={t('keyFilePassword')} hint={t('ifEncrypted')}>
-            <input name="password" type="password" autoComplete="off" />
-          </Field>
+          <FilePasswordField />
         </div>
         <ActFields act={act} isBusy={action.isBusy || task.isBusy} />
       </Form>

@@ -4,15 +4,13 @@
  */
 import type { Inbox, InboxItem } from '@bcos-ts/alliance'
 import { sentenceOf } from '@bcos-ts/alliance/internal'
-import { useContext } from 'preact/hooks'
-import { useText, WordingContext } from '../state/language.ts'
+import { useLanguage, useText } from '../state/language.ts'
 import { PHRASES_ZH } from '../texts/inbox.ts'
 
 /** A newer agent may use a phrase that this page cannot translate. The English sentence then shows everything. */
 export function Sentence({ item: { text, phrases } }: { readonly item: InboxItem }) {
   const isChinese =
-    useContext(WordingContext).language === 'zh' &&
-    phrases.every(({ name }) => Object.hasOwn(PHRASES_ZH, name))
+    useLanguage() === 'zh' && phrases.every(({ name }) => Object.hasOwn(PHRASES_ZH, name))
   return <span class="sentence">{isChinese ? sentenceOf(phrases, PHRASES_ZH) : text}</span>
 }
 

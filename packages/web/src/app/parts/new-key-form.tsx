@@ -8,7 +8,7 @@ import { useText } from '../state/language.ts'
 import { useSigner } from '../state/signer.tsx'
 import { Form, type FormValues, InputField } from './form.tsx'
 import { Field } from './layout.tsx'
-import { PasswordFields } from './password-fields.tsx'
+import { FilePasswordField, PasswordFields } from './password-fields.tsx'
 
 const SECRET_BYTES = 32
 
@@ -52,9 +52,7 @@ export function NewKeyForm() {
           <textarea name="secret" rows={3} spellcheck={false} autoComplete="off" />
         </Field>
         <InputField label={t('keyFile')} hint={t('keyFileHint')} name="file" type="file" />
-        <Field label={t('keyFilePassword')} hint={t('ifEncrypted')}>
-          <input name="filePassword" type="password" autoComplete="off" />
-        </Field>
+        <FilePasswordField name="filePassword" />
       </details>
       <p role="alert" class="bad">
         {problem}

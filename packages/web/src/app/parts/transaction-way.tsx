@@ -1,11 +1,12 @@
-import { askServer } from '../net/server.ts'
+import { callServer } from '../net/server.ts'
 import { useChain } from '../state/chain.ts'
 import { useFormats, useText } from '../state/language.ts'
 import {
+  type NodeTimes,
   type NodeWay,
-  readTimes,
   type Stage,
   type StageBar,
+  STAGES,
   type Way,
   wayOf,
 } from '../state/transaction-way.ts'
@@ -15,7 +16,6 @@ import { NodeLabel } from './references.tsx'
 import { type ItemColumn, ItemTable } from './table.tsx'
 
 const REFRESH_MS = 2000
-const STAGES: readonly Stage[] = ['inPool', 'inExecution', 'inVote']
 /** Part of the picture that a very short stage still gets. */
 const WIDTH_MIN = 0.4
 
@@ -24,12 +24,12 @@ export function TransactionWayPanel({ hash }: { readonly hash: string }) {
   const t = useText()
   const { client, groupId } = useChain()
   const { value, reload } = useAnswer(async () => {
-    const [{ body }, sealers, observers] = await Promise.all([
-      askServer(`times?group=${groupId}&hash=${hash}`),
+    const [times, sealers, observers] = await Promise.all([
+      callServer<readonly NodeTimes[]>(`times?group=${groupId}&hash=${hash}`),
       client.getSealerList(),
       client.getObserverList(),
     ])
-    return { way: wayOf(readTimes(body)), nodeCount: sealers.length + observers.length }
+    return { way: wayOf(times), nodeCount: sealers.length + observers.length }
   }, [groupId, hash])
   const { way, nodeCount = 0 } = value ?? {}
   // The nodes commit a block one after the other.

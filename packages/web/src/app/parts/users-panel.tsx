@@ -56,12 +56,7 @@ export function UsersPanel({ onChange }: { readonly onChange: () => void }) {
           onCancel={close}
         >
           {edited === '' && <NewUserFields />}
-          <PasswordFields
-            name="password"
-            label={t('password')}
-            again={t('passwordAgain')}
-            hint={t('passwordRule')}
-          />
+          <PasswordFields label={t('password')} />
         </SettingForm>
       )}
       <TaskOutcome task={task} />

@@ -36,25 +36,19 @@ export function Console(props: ConsoleProps) {
   const names = useRepeatedAnswer(() => callServer<Names>('names'), [], FACTS_MS)
   if (facts.value === undefined || names.value === undefined)
     return <Loading error={facts.error ?? names.error} />
-  const naming = { names: names.value, reloadNames: names.reload }
+  const known = { ...facts.value, names: names.value, reloadNames: names.reload }
   return (
     <LiveContext.Provider value={isLive}>
       <UnlockProvider>
-        <Frame
-          {...props}
-          {...{ client, isLive, setLive }}
-          {...naming}
-          facts={facts.value}
-          error={facts.error}
-        />
+        <Frame {...props} {...{ client, known, isLive, setLive }} error={facts.error} />
       </UnlockProvider>
     </LiveContext.Provider>
   )
 }
 
-interface FrameProps extends ConsoleProps, Pick<Chain, 'names' | 'reloadNames'> {
+interface FrameProps extends ConsoleProps {
   readonly client: Client
-  readonly facts: ChainFacts
+  readonly known: ChainFacts & Pick<Chain, 'names' | 'reloadNames'>
   readonly error: unknown
   readonly isLive: boolean
   readonly setLive: (isLive: boolean) => void
@@ -63,19 +57,17 @@ interface FrameProps extends ConsoleProps, Pick<Chain, 'names' | 'reloadNames'> 
 /** The pages of one group with their surroundings. */
 function Frame(props: FrameProps) {
   const { hasAlliance } = useSession()
-  const { onLanguage, onLoggedOut, facts, isLive, setLive } = props
+  const { onLanguage, onLoggedOut, known, isLive, setLive } = props
   const t = useText()
-  const { names, reloadNames } = props
   const route = useRoute()
-  const asked = facts.groups.find((id) => String(id) === route.group)
+  const asked = known.groups.find((id) => String(id) === route.group)
   const isMissing = asked === undefined && route.group !== ''
-  const groupId = asked ?? firstGroup(names, facts.groups) ?? 1
+  const groupId = asked ?? firstGroup(known.names, known.groups) ?? 1
   const client = props.client.group(groupId)
   const { height, error } = useHeight(client)
   const allianceView = useAgent(hasAlliance, () => alliance.view())
   const inbox = useAgent(hasAlliance, () => alliance.inbox())
-  const agent = { hasAlliance, allianceView, inbox }
-  const chain: Chain = { ...facts, ...agent, client, groupId, height, names, reloadNames }
+  const chain: Chain = { ...known, client, groupId, height, hasAlliance, allianceView, inbox }
   const logOut = async (): Promise<void> => {
     await askServer('logout', {})
     onLoggedOut()

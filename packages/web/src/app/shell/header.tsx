@@ -1,9 +1,9 @@
 import type { ComponentChildren } from 'preact'
-import { useContext, useEffect, useRef, useState } from 'preact/hooks'
+import { useEffect, useRef, useState } from 'preact/hooks'
 import { optionsOf } from '../parts/form.tsx'
 import { useChain } from '../state/chain.ts'
 import { isStopped } from '../state/group-state.ts'
-import { type Language, useFormats, useText, WordingContext } from '../state/language.ts'
+import { type Language, useFormats, useLanguage, useText } from '../state/language.ts'
 import { groupName } from '../state/names.ts'
 import { linkTo } from '../state/route.ts'
 import { useSession } from '../state/session.ts'
@@ -24,7 +24,7 @@ export function Header(props: {
   readonly onLogout: () => void
 }) {
   const t = useText()
-  const { language } = useContext(WordingContext)
+  const language = useLanguage()
   const { isLive, setLive, onLanguage, onLogout } = props
   const { groupId, groups, names } = useChain()
   const { account, lock } = useSigner()

@@ -1,12 +1,12 @@
 import { recordOf } from '@bcos-ts/common/internal'
 import type { ComponentChildren } from 'preact'
-import { useContext, useEffect, useState } from 'preact/hooks'
+import { useEffect, useState } from 'preact/hooks'
 import type { SetupState } from '../../server/setup.ts'
 import { askServer, memberOf } from '../net/server.ts'
 import { Form, type FormValues, InputField } from '../parts/form.tsx'
 import { InvitationText } from '../parts/invitations.tsx'
 import { Field, Loading } from '../parts/layout.tsx'
-import { useText, WordingContext } from '../state/language.ts'
+import { useLanguage, useText } from '../state/language.ts'
 import { useRepeatedAnswer } from '../state/use-answer.ts'
 
 const OK = 200
@@ -81,7 +81,7 @@ function Invitations(props: {
 }
 
 function Progress({ phrase = '', digits = '' }: Pick<SetupState, 'phrase' | 'digits'>) {
-  const { t, language } = useContext(WordingContext)
+  const [t, language] = [useText(), useLanguage()]
   const [first, second] = language === 'zh' ? [digits, phrase] : [phrase, digits]
   return (
     <div role="status" class="stack">

@@ -62,10 +62,9 @@ export function sumsBy<T extends { readonly amount: string }>(
   items: readonly T[],
   keyOf: (item: T) => string,
 ): readonly { readonly first: T; readonly count: number; readonly amount: string }[] {
-  const sums = new Map<string, { first: T; count: number; amount: string }>()
-  for (const item of items) {
-    const { first = item, count = 0, amount = '0' } = sums.get(keyOf(item)) ?? {}
-    sums.set(keyOf(item), { first, count: count + 1, amount: sumOf([amount, item.amount]) })
-  }
-  return [...sums.values()]
+  return Array.from(Map.groupBy(items, keyOf).values(), (group) => ({
+    first: group[0]!,
+    count: group.length,
+    amount: sumOf(group.map(({ amount }) => amount)),
+  }))
 }

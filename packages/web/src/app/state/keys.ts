@@ -30,16 +30,15 @@ export function storedKeys(suite: SuiteName): readonly StoredKey[] {
 }
 
 export function storeKey(key: StoredKey): boolean {
-  const others = allKeys().filter((one) => one.address !== key.address || one.suite !== key.suite)
-  return store(STORED, [...others, key])
+  return store(STORED, [...keysBeside(key), key])
 }
 
-export function removeKey({ address, suite }: StoredKey): void {
-  store(
-    STORED,
-    allKeys().filter((one) => one.address !== address || one.suite !== suite),
-  )
+export function removeKey(key: StoredKey): void {
+  store(STORED, keysBeside(key))
 }
+
+const keysBeside = ({ address, suite }: StoredKey): readonly StoredKey[] =>
+  allKeys().filter((one) => one.address !== address || one.suite !== suite)
 
 export async function sealKey(
   secretKey: Uint8Array,
@@ -49,11 +48,8 @@ export async function sealKey(
   const salt = crypto.getRandomValues(new Uint8Array(SALT_BYTES))
   const nonce = crypto.getRandomValues(new Uint8Array(NONCE_BYTES))
   const key = await keyOf(passphrase, salt, ROUNDS)
-  const sealed = await crypto.subtle.encrypt(
-    { name: 'AES-GCM', iv: nonce },
-    key,
-    new Uint8Array(secretKey),
-  )
+  const cipher = { name: 'AES-GCM', iv: nonce }
+  const sealed = await crypto.subtle.encrypt(cipher, key, new Uint8Array(secretKey))
   return {
     ...owner,
     rounds: ROUNDS,
@@ -69,15 +65,10 @@ export async function openKey(
   passphrase: string,
 ): Promise<Uint8Array | undefined> {
   const { salt, nonce, sealed, rounds } = stored
-  const key = await keyOf(passphrase, new Uint8Array(fromHex(salt)), rounds)
-  const iv = new Uint8Array(fromHex(nonce))
+  const key = await keyOf(passphrase, fromHex(salt).slice(), rounds)
+  const cipher = { name: 'AES-GCM', iv: fromHex(nonce).slice() }
   try {
-    const opened = await crypto.subtle.decrypt(
-      { name: 'AES-GCM', iv },
-      key,
-      new Uint8Array(fromHex(sealed)),
-    )
-    return new Uint8Array(opened)
+    return new Uint8Array(await crypto.subtle.decrypt(cipher, key, fromHex(sealed).slice()))
   } catch {
     return undefined
   }

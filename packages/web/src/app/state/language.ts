@@ -36,7 +36,7 @@ const zh = {
   ...sentences.zh,
 }
 
-export { type Language, translatorOf }
+export type { Language }
 export type TextName = keyof typeof en
 
 /** The text of a name. Words in braces are replaced by values. */
@@ -66,30 +66,23 @@ export function useText(): Translate {
   return useContext(WordingContext).t
 }
 
+export function useLanguage(): Language {
+  return useContext(WordingContext).language
+}
+
 /** Formats numbers and times in the language of the user. */
-export function useFormats(): Formats {
+export function useFormats() {
   const { language, t } = useContext(WordingContext)
-  return formatsOf(language, t)
-}
-
-export interface Formats {
-  readonly number: (value: number | bigint, digits?: number) => string
-  readonly time: (ms: number) => string
-  readonly ago: (ms: number, nowMs: number) => string
-}
-
-function formatsOf(language: Language, t: Translate): Formats {
-  const number: Formats['number'] = (value, digits = 0) =>
-    new Intl.NumberFormat(language, { maximumFractionDigits: digits }).format(value)
   return {
-    number,
-    time: (ms) =>
+    number: (value: number | bigint, digits = 0): string =>
+      new Intl.NumberFormat(language, { maximumFractionDigits: digits }).format(value),
+    time: (ms: number): string =>
       new Date(ms).toLocaleString(language, {
         dateStyle: 'medium',
         timeStyle: 'medium',
         hourCycle: 'h23',
       }),
-    ago: (ms, nowMs) => {
+    ago: (ms: number, nowMs: number): string => {
       const seconds = Math.max(0, Math.round((nowMs - ms) / 1000))
       if (seconds < 60) return t('secondsAgo', { n: seconds })
       if (seconds < 3600) return t('minutesAgo', { n: Math.floor(seconds / 60) })

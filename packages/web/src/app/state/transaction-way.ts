@@ -14,7 +14,8 @@ export interface NodeTimes {
   readonly committedMs: number | null
 }
 
-export type Stage = 'inPool' | 'inExecution' | 'inVote'
+export const STAGES = ['inPool', 'inExecution', 'inVote'] as const
+export type Stage = (typeof STAGES)[number]
 
 export interface StageBar {
   readonly stage: Stage
@@ -61,16 +62,10 @@ function firstOf(times: NodeTimes): number {
 /** One bar for each pair of events that follow each other and are both known. */
 function barsOf(times: NodeTimes, startMs: number): readonly StageBar[] {
   const events = eventsOf(times)
-  const stages: readonly Stage[] = ['inPool', 'inExecution', 'inVote']
-  return stages.flatMap((stage, index): readonly StageBar[] => {
+  return STAGES.flatMap((stage, index): readonly StageBar[] => {
     const [from, to] = [events[index] ?? null, events[index + 1] ?? null]
     return from === null || to === null
       ? []
       : [{ stage, fromMs: from - startMs, toMs: Math.max(from, to) - startMs }]
   })
-}
-
-export function readTimes(body: unknown): readonly NodeTimes[] {
-  // oxlint-disable-next-line typescript/no-unsafe-type-assertion -- the server of this page answers
-  return Array.isArray(body) ? (body as readonly NodeTimes[]) : []
 }

@@ -1,6 +1,5 @@
 /** Texts of the page of statements. They load with it. */
 export const en = {
-  account: 'Account',
   accountId: 'Account number for your accounting program:',
   balance: 'Balance',
   camt: 'Save as camt.053',
@@ -24,14 +23,10 @@ export const en = {
   opening: 'Opening balance',
   party: 'Other party',
   show: 'Show',
-  since: 'First day',
-  time: 'Time',
   underWay: 'Under way: {money} of {from} to {to} in the group {group}.',
-  until: 'Last day',
 }
 
 export const zh: typeof en = {
-  account: '账户',
   accountId: '供财务软件使用的账号：',
   balance: '余额',
   camt: '保存为 camt.053',
@@ -55,8 +50,5 @@ export const zh: typeof en = {
   opening: '期初余额',
   party: '对方',
   show: '查询',
-  since: '起始日期',
-  time: '时间',
   underWay: '在途：{from} 付给群组 {group} 中 {to} 的 {money}。',
-  until: '截止日期',
 }

@@ -1,8 +1,10 @@
 import type { Asset, Party } from '@bcos-ts/service/internal'
-import type { ComponentChildren } from 'preact'
-import { useState } from 'preact/hooks'
+import { type ComponentChildren, createContext } from 'preact'
+import { useContext, useState } from 'preact/hooks'
 import type { Draft } from '../../net/orders.ts'
+import type { Reads } from '../../net/service.ts'
 import { readAmount } from '../../state/amounts.ts'
+import { useService } from '../../state/service.ts'
 /**
  * The forms that prepare an order, and their fields. Parties and assets are chosen, never typed.
  * @module
@@ -17,20 +19,29 @@ import { assetText, useWords, type Words } from './words.ts'
 /** The lists in a form change seldom. */
 export const CHOICES_MS = 15_000
 
+/** The items of a list from which a form lets the user choose. */
+export function useChoices<TPath extends 'assets' | 'balances' | 'links' | 'parties'>(path: TPath) {
+  const { value, error } = useService(path, {}, CHOICES_MS)
+  const items: Reads[TPath]['items'] | undefined = value?.items
+  return { items, error }
+}
+
+/** Closes the dialog of a `FormButton`. A form outside one stays on its page. */
+const DoneContext = createContext<(() => void) | undefined>(undefined)
+
 /** `draftOf` throws an error that says what to correct. */
 export function DraftForm(props: {
   readonly draftOf: (values: FormValues) => Draft | Promise<Draft>
   readonly error?: unknown
-  readonly onDone?: () => void
   readonly children: ComponentChildren
 }) {
-  const [{ b }, confirm] = [useWords(), useConfirm()]
+  const [{ b }, confirm, onDone] = [useWords(), useConfirm(), useContext(DoneContext)]
   const [problem, setProblem] = useState<unknown>()
   const send = async (values: FormValues): Promise<void> => {
     try {
       confirm(await props.draftOf(values))
       setProblem(undefined)
-      props.onDone?.()
+      onDone?.()
     } catch (error) {
       setProblem(error)
     }
@@ -44,7 +55,7 @@ export function DraftForm(props: {
         <button type="submit" class="main">
           {b('continue')}
         </button>
-        {props.onDone !== undefined && <CloseButton text={b('cancel')} />}
+        {onDone !== undefined && <CloseButton text={b('cancel')} />}
       </div>
     </Form>
   )
@@ -55,7 +66,7 @@ export function FormButton(props: {
   readonly text: string
   readonly title?: string
   readonly class?: string
-  readonly form: (onDone: () => void) => ComponentChildren
+  readonly form: ComponentChildren
 }) {
   const [isOpen, setOpen] = useState(false)
   const close = (): void => setOpen(false)
@@ -66,7 +77,7 @@ export function FormButton(props: {
       </button>
       {isOpen && (
         <Dialog title={props.title ?? props.text} onClose={close}>
-          {props.form(close)}
+          <DoneContext.Provider value={close}>{props.form}</DoneContext.Provider>
         </Dialog>
       )}
     </>
@@ -112,6 +123,29 @@ export function assetChoices({ b, party }: Words, assets: readonly Asset[] | und
   return assets && [...new Map(assets.map((one) => [one.name, textOf(one)]))]
 }
 
+export function AssetField(props: {
+  readonly assets: readonly Asset[] | undefined
+  readonly isOptional?: boolean
+}) {
+  const words = useWords()
+  const { assets, isOptional = false } = props
+  const choices = assetChoices(words, assets)
+  return <Choice label={words.b('asset')} name="asset" {...{ choices, isOptional }} />
+}
+
+export function ReferenceField({ value }: { readonly value?: string }) {
+  const { b } = useWords()
+  return (
+    <InputField
+      label={b('reference')}
+      hint={b('referenceHint')}
+      name="reference"
+      defaultValue={value}
+      maxLength={100}
+    />
+  )
+}
+
 export function AmountField(props: {
   readonly label: string
   readonly name?: string
@@ -121,8 +155,7 @@ export function AmountField(props: {
   const { label, name = 'amount', value = '', isOptional = false } = props
   return (
     <InputField
-      label={label}
-      name={name}
+      {...{ label, name }}
       defaultValue={value}
       inputMode="decimal"
       required={!isOptional}

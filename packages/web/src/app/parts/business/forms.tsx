@@ -1,7 +1,6 @@
 import type { Asset, Balance, Receivable, Terms } from '@bcos-ts/service/internal'
 import { useRef } from 'preact/hooks'
 import type { Draft } from '../../net/orders.ts'
-import { useService } from '../../state/service.ts'
 /**
  * The forms of a clerk.
  * @module
@@ -10,23 +9,20 @@ import { type FormValues, InputField, optionsOf } from '../form.tsx'
 import { Field } from '../layout.tsx'
 import {
   AmountField,
-  assetChoices,
+  AssetField,
   Boxes,
   Choice,
-  CHOICES_MS,
   DraftForm,
   moneyIn,
   partyChoices,
+  ReferenceField,
+  useChoices,
 } from './fields.tsx'
 import { paymentFor } from './invoice-drafts.ts'
 import { durationText, owedTerms } from './terms.tsx'
 import { accountOf, useWords, type Words } from './words.ts'
 
 const OFFER_MINUTES = [1440, 60, 3 * 1440, 7 * 1440, 29 * 1440]
-
-interface FormProps {
-  readonly onDone: () => void
-}
 
 /** It is absent while the service has only one account. */
 export function AccountField({ balances }: { readonly balances: readonly Balance[] | undefined }) {
@@ -43,15 +39,12 @@ export const noted = ({ text }: FormValues) => ({
   reference: text('reference').trim() || undefined,
 })
 
-export function PayForm({ onDone }: FormProps) {
+export function PayForm() {
   const words = useWords()
   const { b } = words
-  const [parties, balances] = [
-    useService('parties', {}, CHOICES_MS),
-    useService('balances', {}, CHOICES_MS),
-  ]
-  const assets = balances.value?.items.map(({ asset }) => asset)
-  const all = parties.value?.items
+  const [parties, balances] = [useChoices('parties'), useChoices('balances')]
+  const assets = balances.items?.map(({ asset }) => asset)
+  const all = parties.items
   // A member pays itself only between its accounts.
   const hasAccounts = all?.some(({ isOwn, name }) => isOwn && name.includes('/')) === true
   const draftOf = (values: FormValues): Draft => {
@@ -62,7 +55,7 @@ export function PayForm({ onDone }: FormProps) {
       : paymentFor({ creditor: body.to, invoiceNumber }, body)
   }
   return (
-    <DraftForm {...{ draftOf, onDone }} error={parties.error ?? balances.error}>
+    <DraftForm draftOf={draftOf} error={parties.error ?? balances.error}>
       <Choice
         label={b('receiver')}
         name="to"
@@ -71,15 +64,13 @@ export function PayForm({ onDone }: FormProps) {
           all?.filter(({ isOwn }) => hasAccounts || !isOwn),
         )}
       />
-      <Choice label={b('asset')} name="asset" choices={assetChoices(words, assets)} />
+      <AssetField assets={assets} />
       <AmountField label={b('amount')} />
-      <AccountField balances={balances.value?.items} />
+      <AccountField balances={balances.items} />
       <Field label={b('invoiceNumber')} hint={b('invoiceHint')}>
         <input name="invoiceNumber" maxLength={64} autoComplete="off" />
       </Field>
-      <Field label={b('reference')} hint={b('referenceHint')}>
-        <input name="reference" maxLength={100} autoComplete="off" />
-      </Field>
+      <ReferenceField />
     </DraftForm>
   )
 }
@@ -92,16 +83,18 @@ function termsIn(words: Words, values: FormValues, assets: readonly Asset[] | un
   return { invoiceNumber: typed[0], dueDate: typed[1], ...moneyIn(words, values, assets) }
 }
 
-export function InvoiceForm({ onDone }: FormProps) {
+function useOtherMembers() {
+  const { items, error } = useChoices('parties')
+  const others = items?.filter(({ isOwn, name }) => !isOwn && !name.includes('/'))
+  return { members: partyChoices(useWords(), others), error }
+}
+
+export function InvoiceForm() {
   const words = useWords()
   const { b } = words
-  const { value, error } = useService('parties', {}, CHOICES_MS)
-  const members = partyChoices(
-    words,
-    value?.items.filter(({ isOwn, name }) => !isOwn && !name.includes('/')),
-  )
+  const { members, error } = useOtherMembers()
   const input = useRef<HTMLInputElement>(null)
-  const assets = useService('assets', {}, CHOICES_MS).value?.items
+  const assets = useChoices('assets').items
   const draftOf = (values: FormValues): Draft => {
     const [{ text, texts }, owed] = [values, termsIn(words, values, assets)]
     const [file, debtor] = [input.current?.files?.[0], text('debtor')]
@@ -115,7 +108,7 @@ export function InvoiceForm({ onDone }: FormProps) {
     }
   }
   return (
-    <DraftForm {...{ draftOf, onDone, error }}>
+    <DraftForm {...{ draftOf, error }}>
       <Field label={b('invoiceFile')}>
         <input ref={input} type="file" required />
       </Field>
@@ -123,7 +116,7 @@ export function InvoiceForm({ onDone }: FormProps) {
       <Field label={b('invoiceNumber')} hint={b('termsHint')}>
         <input name="invoiceNumber" maxLength={64} autoComplete="off" />
       </Field>
-      <Choice label={b('asset')} name="asset" choices={assetChoices(words, assets)} isOptional />
+      <AssetField assets={assets} isOptional />
       <AmountField label={b('amount')} isOptional />
       <InputField label={b('dueDate')} name="dueDate" type="date" max="9999-12-31" />
       <Boxes legend={b('furtherReaders')} name="reader" choices={members} />
@@ -132,19 +125,18 @@ export function InvoiceForm({ onDone }: FormProps) {
   )
 }
 
-export type ReceivableProps = FormProps & { readonly receivable: Receivable }
+export type ReceivableProps = { readonly receivable: Receivable }
 
-export function ShareForm({ onDone, receivable: { number, owner } }: ReceivableProps) {
-  const words = useWords()
-  const { value, error } = useService('parties', {}, CHOICES_MS)
-  const others = value?.items.filter(({ isOwn, name }) => !isOwn && !name.includes('/'))
+export function ShareForm({ receivable: { number, owner } }: ReceivableProps) {
+  const { b } = useWords()
+  const { members, error } = useOtherMembers()
   const draftOf = ({ text }: FormValues): Draft => {
     const body = { receivable: number, to: text('to'), account: accountOf(owner) }
     return { kind: 'shareReceivable', path: 'readers', body, terms: body }
   }
   return (
-    <DraftForm {...{ draftOf, onDone, error }}>
-      <Choice label={words.b('buyer')} name="to" choices={partyChoices(words, others)} />
+    <DraftForm {...{ draftOf, error }}>
+      <Choice label={b('buyer')} name="to" choices={members} />
     </DraftForm>
   )
 }
@@ -172,21 +164,20 @@ export function ValidityField() {
 }
 
 export function OfferForm({
-  onDone,
   receivable,
   isRepayment,
 }: ReceivableProps & { readonly isRepayment?: true }) {
   const words = useWords()
   const { b } = words
-  const { value, error } = useService('balances', {}, CHOICES_MS)
-  const assets = value?.items.map(({ asset }) => asset).filter(({ isHidden }) => isHidden)
+  const { items, error } = useChoices('balances')
+  const assets = items?.map(({ asset }) => asset).filter(({ isHidden }) => isHidden)
   const draftOf = (values: FormValues): Draft =>
     offerOf(receivable, values, { ...moneyIn(words, values, assets), isRepayment })
   return (
-    <DraftForm {...{ draftOf, onDone, error }}>
-      <Choice label={b('asset')} name="asset" choices={assetChoices(words, assets)} />
+    <DraftForm {...{ draftOf, error }}>
+      <AssetField assets={assets} />
       <AmountField label={b(isRepayment ? 'amount' : 'price')} />
-      <AccountField balances={value?.items} />
+      <AccountField balances={items} />
       <ValidityField />
     </DraftForm>
   )

@@ -18,7 +18,7 @@ import { DocumentButton } from './document.tsx'
 import { CursorPager, Gaps, usePaging, UserText } from './list.tsx'
 import { Prepayments } from './prepayments.tsx'
 import { InvoiceActions } from './receivables.tsx'
-import { useWords } from './words.ts'
+import { todayText, useWords } from './words.ts'
 
 const LISTED = 20
 const PAGE_MAX = 200
@@ -42,12 +42,9 @@ interface Props {
   readonly invoice: Receivable
 }
 
-// Swedish dates have the form 2027-03-31.
-const today = (): string => new Intl.DateTimeFormat('sv').format()
-
 function filterOf(view: View): ReceivableFilter {
   if (view === 'allInvoices') return {}
-  if (view === 'dueInvoices') return { dueBy: today() }
+  if (view === 'dueInvoices') return { dueBy: todayText() }
   return view === 'awaitingUs' ? { awaiting: true } : { open: true }
 }
 
@@ -204,7 +201,7 @@ function Paid({ invoice: { paidAmount, waitingAmount, mentionedAmount, asset } }
 
 function Due({ invoice: { state = 'unconfirmed', dueDate } }: Props) {
   const { b } = useWords()
-  const isOverdue = state === 'confirmed' && dueDate !== undefined && dueDate < today()
+  const isOverdue = state === 'confirmed' && dueDate !== undefined && dueDate < todayText()
   return (
     <>
       <time>{dueDate}</time>

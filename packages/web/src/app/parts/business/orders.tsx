@@ -1,8 +1,9 @@
+import { systemClock } from '@bcos-ts/common'
 /**
  * Asks for the confirmation of an order, sends it until its outcome is known, and shows that outcome.
  * @module
  */
-import { systemClock } from '@bcos-ts/common'
+import { sleep, systemTimers } from '@bcos-ts/common/internal'
 import type { ComponentChildren } from 'preact'
 import { useEffect, useMemo, useRef, useState } from 'preact/hooks'
 import {
@@ -77,7 +78,7 @@ interface DialogProps {
 
 type Stage = OrderProgress | 'asking' | 'sending' | 'notArrived' | 'notKept'
 
-const pause = (): Promise<void> => new Promise((resolve) => void setTimeout(resolve, PAUSE_MS))
+const pause = (): Promise<void> => sleep(systemTimers, PAUSE_MS)
 
 /** Repeats the order while its dialog is open. */
 function useStage({ order, kept, onChange }: DialogProps): readonly [Stage, () => void] {

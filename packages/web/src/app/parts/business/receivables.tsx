@@ -24,12 +24,11 @@ export function InvoiceActions({ receivable }: Props) {
   if (!isConfirmed) return debtor.isOwn ? <Decision {...{ receivable, isReadable }} /> : null
   if (!isReadable) return null
   const invoice = invoiceName(words, { invoiceNumber, receivable: number })
-  const repayment = (onDone: () => void) =>
-    hasTerms ? (
-      <RepaymentForm {...{ receivable, onDone }} />
-    ) : (
-      <OfferForm isRepayment {...{ receivable, onDone }} />
-    )
+  const repayment = hasTerms ? (
+    <RepaymentForm receivable={receivable} />
+  ) : (
+    <OfferForm isRepayment receivable={receivable} />
+  )
   return (
     <>
       {debtor.isOwn && (
@@ -43,7 +42,7 @@ export function InvoiceActions({ receivable }: Props) {
       <FormButton
         text={b('buy')}
         title={b('buyReceivable', { invoice })}
-        form={(onDone) => <OfferForm {...{ receivable, onDone }} />}
+        form={<OfferForm receivable={receivable} />}
       />
     </>
   )
@@ -69,10 +68,7 @@ function Decision({ receivable, isReadable }: Props & { readonly isReadable: boo
         </DraftButton>
       )}
       {amount !== undefined && (
-        <FormButton
-          text={b('payInParts')}
-          form={(onDone) => <RepaymentForm {...{ receivable, onDone }} />}
-        />
+        <FormButton text={b('payInParts')} form={<RepaymentForm receivable={receivable} />} />
       )}
       <DraftButton draft={{ kind: 'rejectReceivable', path: 'rejections', body, terms }}>
         {b('reject')}
@@ -88,10 +84,7 @@ function OwnerActions({ receivable }: Props) {
   return (
     <>
       {receivable.hasTerms && (
-        <FormButton
-          text={b('shareTerms')}
-          form={(onDone) => <ShareForm {...{ receivable, onDone }} />}
-        />
+        <FormButton text={b('shareTerms')} form={<ShareForm receivable={receivable} />} />
       )}
       <DraftButton draft={{ kind: 'cancelReceivable', path: 'cancellations', body, terms }}>
         {b('cancelInvoice')}

@@ -6,26 +6,26 @@ import type { Draft } from '../../net/orders.ts'
 import { useService } from '../../state/service.ts'
 import type { FormValues } from '../form.tsx'
 import { Ago, TransactionLink } from '../references.tsx'
-import { AmountField, assetChoices, Choice, CHOICES_MS, DraftForm, moneyIn } from './fields.tsx'
+import { AmountField, AssetField, DraftForm, moneyIn, useChoices } from './fields.tsx'
 import { AccountField } from './forms.tsx'
 import { Item, ListPanel, usePaging } from './list.tsx'
 import { useWords } from './words.ts'
 
 const LISTED = 10
 
-export function RedeemForm({ onDone }: { readonly onDone: () => void }) {
+export function RedeemForm() {
   const words = useWords()
-  const { value, error } = useService('balances', {}, CHOICES_MS)
-  const assets = value?.items.map(({ asset }) => asset)
+  const { items, error } = useChoices('balances')
+  const assets = items?.map(({ asset }) => asset)
   const draftOf = (values: FormValues): Draft => {
     const body = { ...moneyIn(words, values, assets), account: values.text('account') || undefined }
     return { kind: 'redeem', path: 'redemptions', body, terms: body }
   }
   return (
-    <DraftForm {...{ draftOf, onDone, error }}>
-      <Choice label={words.b('asset')} name="asset" choices={assetChoices(words, assets)} />
+    <DraftForm {...{ draftOf, error }}>
+      <AssetField assets={assets} />
       <AmountField label={words.b('amount')} />
-      <AccountField balances={value?.items} />
+      <AccountField balances={items} />
       <p class="note">{words.b('redeemNote')}</p>
     </DraftForm>
   )

@@ -4,10 +4,10 @@ import type { Draft } from '../../net/orders.ts'
 import { differenceOf, groupedAmount, isPositive } from '../../state/amounts.ts'
 import { useService } from '../../state/service.ts'
 import type { FormValues } from '../form.tsx'
-import { Facts, Field } from '../layout.tsx'
+import { Facts } from '../layout.tsx'
 import { Waiting } from './cause.tsx'
 import { CloseButton } from './dialog.tsx'
-import { AmountField, CHOICES_MS, DraftForm, moneyIn } from './fields.tsx'
+import { AmountField, DraftForm, moneyIn, ReferenceField, useChoices } from './fields.tsx'
 import { AccountField, noted, offerOf, type ReceivableProps, ValidityField } from './forms.tsx'
 import { isWhole, paymentFor, repaymentOf } from './invoice-drafts.ts'
 import { useWords } from './words.ts'
@@ -54,25 +54,21 @@ function Sums({ invoice }: { readonly invoice: Receivable }) {
 }
 
 /** Pays an invoice with terms. The table can be older than the last payment, so this reads the invoice again. */
-export function RepaymentForm({ onDone, receivable: { number } }: ReceivableProps) {
+export function RepaymentForm({ receivable: { number } }: ReceivableProps) {
   const { b } = useWords()
   const invoice = useService(`receivables/${number}`)
-  const balances = useService('balances', {}, CHOICES_MS)
-  if (invoice.value === undefined || balances.value === undefined)
+  const balances = useChoices('balances')
+  if (invoice.value === undefined || balances.items === undefined)
     return (
       <>
         <Waiting error={invoice.error ?? balances.error} />
         <CloseButton text={b('cancel')} />
       </>
     )
-  return <Ways receivable={invoice.value} balances={balances.value.items} onDone={onDone} />
+  return <Ways receivable={invoice.value} balances={balances.items} />
 }
 
-function Ways({
-  onDone,
-  receivable,
-  balances,
-}: ReceivableProps & Parameters<typeof AccountField>[0]) {
+function Ways({ receivable, balances }: ReceivableProps & Parameters<typeof AccountField>[0]) {
   const words = useWords()
   const { b } = words
   const { number, amount, asset, invoiceNumber = '', creditor, owner, state } = receivable
@@ -93,7 +89,7 @@ function Ways({
     return paymentFor(invoice, { ...money, ...noted(values) })
   }
   return (
-    <DraftForm {...{ draftOf, onDone }}>
+    <DraftForm draftOf={draftOf}>
       <Sums invoice={receivable} />
       {!isPositive(restOf(receivable)) && <p class="notice warning">{b('nothingOpen')}</p>}
       <fieldset class="boxes ways">
@@ -116,11 +112,7 @@ function Ways({
       {way === 'open' && <p class="note">{b('notePublicRest')}</p>}
       {isOffer && <ValidityField />}
       <AccountField balances={balances} />
-      {!isOffer && (
-        <Field label={b('reference')} hint={b('referenceHint')}>
-          <input name="reference" defaultValue={invoiceNumber} maxLength={100} autoComplete="off" />
-        </Field>
-      )}
+      {!isOffer && <ReferenceField value={invoiceNumber} />}
     </DraftForm>
   )
 }

@@ -7,7 +7,7 @@ import { useSession } from '../../state/session.ts'
 import { useAnswer } from '../../state/use-answer.ts'
 import type { FormValues } from '../form.tsx'
 import { Loading, Panel } from '../layout.tsx'
-import { AmountField, amountIn, Boxes, CHOICES_MS, DraftForm } from './fields.tsx'
+import { AmountField, amountIn, Boxes, DraftForm, useChoices } from './fields.tsx'
 import { accountOf, assetText, ruleText, useWords, type Words } from './words.ts'
 
 const asChoices = (names: readonly string[], textOf = (name: string) => name) =>
@@ -49,7 +49,7 @@ export function RulePanel({ assets }: { readonly assets: readonly Asset[] | unde
   const { value: rule, error } = useService('approval-rule')
   const { oidcUrl } = useSession()
   const users = useAnswer(() => loadCallers(oidcUrl !== undefined), [])
-  const parties = useService('parties', {}, CHOICES_MS).value?.items ?? []
+  const parties = useChoices('parties').items ?? []
   if (rule === undefined || assets === undefined) return <Loading error={error} />
   const accounts = parties.flatMap((one) => (one.isOwn ? (accountOf(one) ?? []) : []))
   const draftOf = (values: FormValues): Draft => {

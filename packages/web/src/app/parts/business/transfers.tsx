@@ -6,17 +6,17 @@ import type { AssetLink, Transfer } from '@bcos-ts/service/internal'
 import type { Draft } from '../../net/orders.ts'
 import { useService } from '../../state/service.ts'
 import type { FormValues } from '../form.tsx'
-import { Field } from '../layout.tsx'
 import { Ago } from '../references.tsx'
 import { Cause } from './cause.tsx'
 import {
   AmountField,
-  assetChoices,
+  AssetField,
   Choice,
-  CHOICES_MS,
   DraftForm,
   FormButton,
   moneyIn,
+  ReferenceField,
+  useChoices,
 } from './fields.tsx'
 import { AccountField, noted } from './forms.tsx'
 import { Item, ListPanel, usePaging, UserText } from './list.tsx'
@@ -24,26 +24,17 @@ import { useWords } from './words.ts'
 
 export function TransferButton() {
   const { b } = useWords()
-  const links =
-    useService('links', {}, CHOICES_MS).value?.items.filter(({ isOpen }) => isOpen) ?? []
+  const links = useChoices('links').items?.filter(({ isOpen }) => isOpen) ?? []
   if (links.length === 0) return null
-  return (
-    <FormButton text={b('transfer')} form={(onDone) => <TransferForm {...{ links, onDone }} />} />
-  )
+  return <FormButton text={b('transfer')} form={<TransferForm links={links} />} />
 }
 
-function TransferForm({
-  links,
-  onDone,
-}: {
-  readonly links: readonly AssetLink[]
-  readonly onDone: () => void
-}) {
+function TransferForm({ links }: { readonly links: readonly AssetLink[] }) {
   const words = useWords()
   const { b, exactParty } = words
-  const { value, error } = useService('balances', {}, CHOICES_MS)
-  const assets = value?.items
-    .map(({ asset }) => asset)
+  const { items, error } = useChoices('balances')
+  const assets = items
+    ?.map(({ asset }) => asset)
     .filter(({ name }) => links.some(({ asset }) => asset === name))
   const groups = [...new Set(links.map(({ toGroup }) => toGroup))]
   const receivers = [...new Set(links.flatMap((one) => one.receivers))]
@@ -53,19 +44,17 @@ function TransferForm({
     return { kind: 'transfer', path: 'transfers', body, terms: body }
   }
   return (
-    <DraftForm {...{ draftOf, onDone, error }}>
+    <DraftForm {...{ draftOf, error }}>
       <Choice label={b('otherGroup')} name="toGroup" choices={groups.map((one) => [one, one])} />
       <Choice
         label={b('receiver')}
         name="to"
         choices={receivers.map((one) => [one, exactParty(one)])}
       />
-      <Choice label={b('asset')} name="asset" choices={assetChoices(words, assets)} />
+      <AssetField assets={assets} />
       <AmountField label={b('amount')} />
-      <AccountField balances={value?.items} />
-      <Field label={b('reference')} hint={b('referenceHint')}>
-        <input name="reference" maxLength={100} autoComplete="off" />
-      </Field>
+      <AccountField balances={items} />
+      <ReferenceField />
     </DraftForm>
   )
 }

@@ -1,7 +1,3 @@
-/**
- * Parties, money and operations in the language of the page.
- * @module
- */
 import type {
   ApprovalRule,
   ListTotal,
@@ -11,17 +7,16 @@ import type {
   Terms,
   TransferPart,
 } from '@bcos-ts/service/internal'
-import { useContext } from 'preact/hooks'
 import { groupedAmount } from '../../state/amounts.ts'
 import { useChain } from '../../state/chain.ts'
-import {
-  type Language,
-  type Translate,
-  translatorOf,
-  WordingContext,
-} from '../../state/language.ts'
+import { type Language, type Translate, useLanguage } from '../../state/language.ts'
 import { displayNameOf } from '../../state/names.ts'
 import { COMMAND_USER } from '../../state/session.ts'
+/**
+ * Parties, money and operations in the language of the page.
+ * @module
+ */
+import { translatorOf } from '../../state/translator.ts'
 import { zh } from '../../texts/business-zh.ts'
 import { en } from '../../texts/business.ts'
 import * as invoices from '../../texts/invoices.ts'
@@ -50,7 +45,7 @@ export interface Words {
 }
 
 export function useWords(): Words {
-  const { language } = useContext(WordingContext)
+  const language = useLanguage()
   const { names } = useChain()
   const b = TRANSLATORS[language]
   const party: Words['party'] = (name = '') => {
@@ -75,6 +70,9 @@ export function useWords(): Words {
     user: (name) => (name === COMMAND_USER ? b('commandUser') : name),
   }
 }
+
+// Swedish dates have the form 2027-03-31.
+export const todayText = (): string => new Intl.DateTimeFormat('sv').format()
 
 /** A token without a name of its own is called by its address. */
 export const assetText = (name: string): string => (isAddress(name) ? shortText(name) : cut(name))

@@ -49,7 +49,10 @@ export function InputPanel(found: FoundTransaction) {
           <AbiOrigin contract={contract} />
         )}
       </p>
-      <Undecoded bytes={input} />
+      <details>
+        <summary>{t('rawInput')}</summary>
+        <Bytes bytes={input} />
+      </details>
     </Panel>
   )
 }
@@ -71,15 +74,5 @@ export function OutputPanel(found: FoundTransaction) {
         <ValueList {...decoded} />
       )}
     </Panel>
-  )
-}
-
-function Undecoded({ bytes }: { readonly bytes: Uint8Array }) {
-  const t = useText()
-  return (
-    <details>
-      <summary>{t('rawInput')}</summary>
-      <Bytes bytes={bytes} />
-    </details>
   )
 }
