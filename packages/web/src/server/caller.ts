@@ -61,5 +61,11 @@ export class Caller {
 /** Answers a request of a caller who has the role of the route. */
 export type Route = (exchange: Exchange, caller: Caller) => void | Promise<void>
 
+/** A route that always answers with what `read` gives, as JSON. */
+export function jsonRoute(read: (query: URLSearchParams, caller: Caller) => unknown): Route {
+  return async (exchange, caller) =>
+    sendJson(exchange, 200, await read(exchange.url.searchParams, caller))
+}
+
 /** A route under its name, such as `GET /api/names`. A `public` one needs no login. */
 export type DeclaredRoute = readonly [name: string, role: NeededRole | 'public', route: Route]

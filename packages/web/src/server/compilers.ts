@@ -14,11 +14,11 @@ import { membersOf } from './input.ts'
 
 const PATH = /^\/solidity\/(\d+\.\d+\.\d+)\.js$/
 
-/** Sends a compiler, which runs in the browser. Returns `false` for another path. */
-export async function serveCompiler(exchange: Exchange): Promise<boolean> {
+/** Sends a compiler, which runs in the browser. */
+export async function serveCompiler(exchange: Exchange): Promise<void> {
   const [, version] = PATH.exec(exchange.url.pathname) ?? []
   const compiler = COMPILERS.find((one) => one.version === version)
-  if (compiler === undefined) return false
+  if (compiler === undefined) return sendJson(exchange, 404, {})
   const file = compilerFile(compiler)
   const { size } = await stat(file)
   await sendStream(exchange, createReadStream(file) as AsyncIterable<Uint8Array>, {
@@ -26,19 +26,13 @@ export async function serveCompiler(exchange: Exchange): Promise<boolean> {
     'Content-Length': String(size),
     'Cache-Control': 'private, max-age=31536000, immutable',
   })
-  return true
 }
 
 /** The contracts that sources can import without having them, by name. `unit` asks for a file of OpenZeppelin. */
-export async function serveSources(exchange: Exchange): Promise<void> {
-  const { searchParams } = exchange.url
-  const unit = searchParams.get('unit') ?? ''
-  const file = await openZeppelinSource(unit, searchParams.get('ethereum') === 'true')
-  sendJson(
-    exchange,
-    200,
-    file === undefined ? Object.fromEntries(await includedSources()) : { [unit]: file.text },
-  )
+export async function readSources(query: URLSearchParams): Promise<object> {
+  const unit = query.get('unit') ?? ''
+  const file = await openZeppelinSource(unit, query.get('ethereum') === 'true')
+  return file === undefined ? Object.fromEntries(await includedSources()) : { [unit]: file.text }
 }
 
 const SOURCES_BYTES_MAX = 4_194_304

@@ -1,9 +1,8 @@
 import type { AllianceControl } from '@bcos-ts/alliance'
 import { parseAbi } from '@bcos-ts/protocol/abi'
-import { createEvidence } from '@bcos-ts/sdk'
+import { type Client, createEvidence } from '@bcos-ts/sdk'
 import type { Route } from './caller.ts'
-import { sendJson } from './exchange.ts'
-import { answerInput } from './input.ts'
+import { inputRoute } from './input.ts'
 import type { NodeProxy } from './node-proxy.ts'
 
 /** Evidence is final with a later block, which a busy group makes in this time. */
@@ -14,20 +13,18 @@ export function evidenceRoute(
   node: NodeProxy,
   alliance: (() => AllianceControl) | undefined,
 ): Route {
-  return (exchange, caller) =>
-    answerInput(exchange, async (input) => {
-      const [group, hash, abi] = [input.number('group'), input.text('hash'), input.text('abi')]
-      const client = node.client(group)
-      const evidence = await caller
-        .act('evidence', { group, hash }, async () => {
-          const { from = '', to = '' } = (await client.getTransactionByHash(hash)) ?? {}
-          const abis = abi === '' ? {} : { [to]: parseAbi(abi) }
-          const names = await namesOf(alliance, from, group)
-          return createEvidence(client, hash, { abis, names, waitMs: SUCCESSOR_WAIT_MS })
-        })
-        .finally(() => void client.close())
-      sendJson(exchange, 200, evidence)
-    })
+  return inputRoute((input, caller) => {
+    const [group, hash, abi] = [input.number('group'), input.text('hash'), input.text('abi')]
+    const create = async (client: Client) => {
+      const { from = '', to = '' } = (await client.getTransactionByHash(hash)) ?? {}
+      const abis = abi === '' ? {} : { [to]: parseAbi(abi) }
+      const names = await namesOf(alliance, from, group)
+      return createEvidence(client, hash, { abis, names, waitMs: SUCCESSOR_WAIT_MS })
+    }
+    return node.withClient(group, (client) =>
+      caller.act('evidence', { group, hash }, () => create(client)),
+    )
+  })
 }
 
 /** The organisations of the nodes, and of a sender that has a name. Evidence is complete without them. */

@@ -21,7 +21,8 @@ const COLUMNS = [
 ] as const
 
 type Column = (typeof COLUMNS)[number]
-type Sample = Readonly<Record<Column, number>>
+/** A node may lack some of the values. */
+type Sample = Partial<Record<Column, number>>
 
 const OF_GROUP: Readonly<Record<string, Column>> = {
   bcos_block_number: 'height',
@@ -39,7 +40,7 @@ const OF_NODE: Readonly<Record<string, Column>> = {
 export class History {
   readonly #node: NodeProxy
   readonly #clock: Clock
-  readonly #groups = new Map<number, Samples>()
+  readonly #groups = new Map<number, Sample[]>()
   #stop: (() => void) | undefined
   #isAsking = false
 
@@ -59,11 +60,8 @@ export class History {
 
   /** Values by column, oldest first. Missing ones are `null`. */
   columns(groupId: number): Readonly<Record<Column, readonly (number | null)[]>> {
-    const samples = this.#groups.get(groupId)?.downsampled() ?? []
-    const column = (name: Column): [Column, (number | null)[]] => [
-      name,
-      samples.map((sample) => (Number.isNaN(sample[name]) ? null : sample[name])),
-    ]
+    const samples = downsampled(this.#groups.get(groupId) ?? [])
+    const column = (name: Column) => [name, samples.map((sample) => sample[name] ?? null)] as const
     // oxlint-disable-next-line typescript/no-unsafe-type-assertion -- the names are those of the columns
     return Object.fromEntries(COLUMNS.map(column)) as Record<Column, (number | null)[]>
   }
@@ -76,9 +74,8 @@ export class History {
       const samples = metrics === undefined ? await this.#askAll() : samplesOf(metrics)
       const time = this.#clock.nowMs() / 1000
       for (const [groupId, values] of [...samples].slice(0, GROUPS_MAX)) {
-        const kept = this.#groups.get(groupId) ?? new Samples()
-        this.#groups.set(groupId, kept)
-        kept.add({ ...EMPTY, ...values, time })
+        const kept = this.#groups.getOrInsert(groupId, [])
+        if (kept.push({ ...values, time }) > SAMPLES_MAX) kept.shift()
       }
     } finally {
       this.#isAsking = false
@@ -86,10 +83,10 @@ export class History {
   }
 
   /** For nodes without metrics. */
-  async #askAll(): Promise<ReadonlyMap<number, Partial<Sample>>> {
+  async #askAll(): Promise<ReadonlyMap<number, Sample>> {
     const groups = await this.#node.ask('getGroupList', [])
     const ids = Array.isArray(groups) ? groups.map(Number) : []
-    const found = ids.map(async (groupId): Promise<[number, Partial<Sample>]> => {
+    const found = ids.map(async (groupId): Promise<[number, Sample]> => {
       const counts = await this.#node.ask('getTotalTransactionCount', [groupId])
       const pending = Number(await this.#node.ask('getPendingTxSize', [groupId]))
       const members = recordOf(counts)
@@ -101,48 +98,24 @@ export class History {
   }
 }
 
-const EMPTY: Sample = {
-  time: Number.NaN,
-  height: Number.NaN,
-  transactions: Number.NaN,
-  failed: Number.NaN,
-  pending: Number.NaN,
-  commitSeconds: Number.NaN,
-  memory: Number.NaN,
-  cpuSeconds: Number.NaN,
-}
-
-/** A ring of samples. */
-class Samples {
-  readonly #ring: Sample[] = []
-  #next = 0
-
-  add(sample: Sample): void {
-    this.#ring[this.#next] = sample
-    this.#next = (this.#next + 1) % SAMPLES_MAX
-  }
-
-  downsampled(): readonly Sample[] {
-    const all = [...this.#ring.slice(this.#next), ...this.#ring.slice(0, this.#next)]
-    const step = Math.ceil(all.length / ANSWERED_MAX)
-    // Counted from the newest, so that it is always included.
-    return all.filter((_, index) => (all.length - 1 - index) % step === 0)
-  }
+function downsampled(all: readonly Sample[]): readonly Sample[] {
+  const step = Math.ceil(all.length / ANSWERED_MAX)
+  // Counted from the newest, so that it is always included.
+  return all.filter((_, index) => (all.length - 1 - index) % step === 0)
 }
 
 const LINE = /^([a-z_]+)(?:\{group="(\d+)"\})? (\S+)$/
 
 /** Values by group, from text in the format of Prometheus. */
-function samplesOf(text: string): ReadonlyMap<number, Partial<Sample>> {
-  const groups = new Map<number, Partial<Record<Column, number>>>()
-  const ofNode: Partial<Record<Column, number>> = {}
+function samplesOf(text: string): ReadonlyMap<number, Sample> {
+  const groups = new Map<number, Sample>()
+  const ofNode: Sample = {}
   for (const line of text.split('\n')) {
     const [, name = '', group, value] = LINE.exec(line) ?? []
     const [ofGroup, ofProcess] = [OF_GROUP[name], OF_NODE[name]]
     if (group === undefined && ofProcess !== undefined) ofNode[ofProcess] = Number(value)
     if (group === undefined || ofGroup === undefined) continue
-    const known = groups.get(Number(group)) ?? {}
-    groups.set(Number(group), { ...known, [ofGroup]: Number(value) })
+    groups.getOrInsert(Number(group), {})[ofGroup] = Number(value)
   }
   return new Map([...groups].map(([group, values]) => [group, { ...values, ...ofNode }]))
 }

@@ -12,9 +12,8 @@ import type {
 import { isBcosError, recordOf, SerialQueue } from '@bcos-ts/common/internal'
 import { foldedName } from '@bcos-ts/sdk/internal/audit'
 import { UsageError } from '@bcos-ts/shell/internal'
-import type { DeclaredRoute, Route } from './caller.ts'
-import { sendJson } from './exchange.ts'
-import { answerInput } from './input.ts'
+import { type DeclaredRoute, jsonRoute } from './caller.ts'
+import { inputRoute } from './input.ts'
 import { readJsonFile } from './json-file.ts'
 import { replacePrivateFile } from './private-files.ts'
 
@@ -39,7 +38,7 @@ export async function nameRoutes(
   let own = await readNames(file)
   let agreed: AllianceDirectory = { groups: [], organisations: [] }
   const writes = new SerialQueue()
-  const read: Route = async (exchange) => {
+  const read = jsonRoute(async () => {
     let problem: string | undefined
     try {
       agreed = (await alliance?.().directory()) ?? agreed
@@ -47,8 +46,8 @@ export async function nameRoutes(
       if (!isBcosError(error)) throw error
       problem = error.message
     }
-    sendJson(exchange, 200, { ...merged(agreed, own), problem })
-  }
+    return { ...merged(agreed, own), problem }
+  })
   const write = async (subject: string, name: OwnName): Promise<void> => {
     const next = new Map(own).set(subject, name)
     if (name.label === '' && name.organisation === '') next.delete(subject)
@@ -58,20 +57,16 @@ export async function nameRoutes(
       await replacePrivateFile(file, JSON.stringify(Object.fromEntries(next), undefined, 2))
     own = next
   }
-  const change: Route = (exchange, caller) =>
-    answerInput(exchange, async (input) => {
-      const subject = input.text('subject').toLowerCase()
-      if (!SUBJECT.test(subject))
-        throw new UsageError('subject', 'name an address, a node or a group')
-      const name = {
-        label: checked(input.text('label')),
-        organisation: checked(input.text('organisation')),
-      }
-      await caller.act('setName', { subject, ...name }, () =>
-        writes.run(() => write(subject, name)),
-      )
-      sendJson(exchange, 200, {})
-    })
+  const change = inputRoute(async (input, caller) => {
+    const subject = input.text('subject').toLowerCase()
+    if (!SUBJECT.test(subject))
+      throw new UsageError('subject', 'name an address, a node or a group')
+    const name = {
+      label: checked(input.text('label')),
+      organisation: checked(input.text('organisation')),
+    }
+    await caller.act('setName', { subject, ...name }, () => writes.run(() => write(subject, name)))
+  })
   return [
     ['GET /api/names', 'viewer', read],
     ['POST /api/names', 'administrator', change],

@@ -2,8 +2,8 @@
  * Passes the keys that a browser creates to the backups of the organisation.
  * @module
  */
-import { createHash } from 'node:crypto'
-import type { DeclaredRoute, Route } from './caller.ts'
+import { hash } from 'node:crypto'
+import { type DeclaredRoute, jsonRoute, type Route } from './caller.ts'
 import { sendJson } from './exchange.ts'
 import { answerInput } from './input.ts'
 import { mayDo } from './roles.ts'
@@ -21,11 +21,9 @@ export interface KeyBackups {
 
 /** A browser sends a key only after the first route has said that it will be backed up. */
 export function keyRoutes(backups: KeyBackups | undefined): readonly DeclaredRoute[] {
-  const ask: Route = (exchange, { user }) => {
-    const isKept =
-      backups?.hasBackups() === true && user !== undefined && mayDo(user.role, KEEPING_ROLE)
-    sendJson(exchange, 200, { isKept })
-  }
+  const ask = jsonRoute((_, { user }) => ({
+    isKept: backups?.hasBackups() === true && user !== undefined && mayDo(user.role, KEEPING_ROLE),
+  }))
   const keep: Route = (exchange, caller) =>
     answerInput(exchange, async (input) => {
       const [label, text] = [input.text('label'), input.text('secret')]
@@ -33,7 +31,7 @@ export function keyRoutes(backups: KeyBackups | undefined): readonly DeclaredRou
       if (!/^(?:viewing|0x[0-9a-f]{40})$/.test(label) || !KEY_FILE.test(text))
         return caller.refuse('this is no key file')
       // The name depends on the content, so nobody can take the place of the key of another user.
-      const name = `${label}-${createHash('sha256').update(text).digest('hex').slice(0, 16)}.pem`
+      const name = `${label}-${hash('sha256', text).slice(0, 16)}.pem`
       await caller.act('back up a key', { name }, () => backups.keepText(name, text))
       return sendJson(exchange, 200, {})
     })

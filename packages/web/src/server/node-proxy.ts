@@ -38,21 +38,19 @@ export class NodeProxy {
     return shownUrl(this.#findUrl())
   }
 
-  /** A client of a group, with the console's own index if it has one. Close it after use. */
-  client(groupId: number): Client {
+  /** Lends out a client of a group, with the console's own index if it has one. */
+  async withClient<T>(groupId: number, use: (client: Client) => Promise<T>): Promise<T> {
     const http = httpTransport({ ...this.#access, url: this.#findUrl() })
     const request: Transport['request'] = async (method, params) => {
       const own = await this.#followed?.answerOfIndex({ method, params })
       if (own === undefined) return http.request(method, params)
       const { result, error } = recordOf(own)
       if (error === undefined) return result
-      throw new RpcError(
-        method,
-        Number(recordOf(error)['code']),
-        String(recordOf(error)['message']),
-      )
+      const { code, message } = recordOf(error)
+      throw new RpcError(method, Number(code), String(message))
     }
-    return new Client({ transport: { request, close: () => http.close() }, groupId })
+    const client = new Client({ transport: { request, close: () => http.close() }, groupId })
+    return use(client).finally(() => client.close())
   }
 
   /** Passes JSON-RPC text to the node, and its answer to the browser as it arrives. */

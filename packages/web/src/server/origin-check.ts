@@ -18,15 +18,15 @@ export class OriginCheck {
 
   /** Why a request is refused; `undefined` when it is not. */
   refusalOf({ host = '', origin }: IncomingHttpHeaders): string | undefined {
-    const name = hostOf(`http://${host}`)?.hostname
+    const name = URL.parse(`http://${host}`)?.hostname
     if (name === undefined || !this.#names.has(name)) {
       return `the console is not opened under the name ${JSON.stringify(host)}; --allow-host adds a name`
     }
-    if (origin === undefined || hostOf(origin)?.host === hostOf(`http://${host}`)?.host) {
+    if (origin === undefined || URL.parse(origin)?.host === URL.parse(`http://${host}`)?.host) {
       return undefined
     }
     const refusal = `pages of ${JSON.stringify(origin)} cannot use the console`
-    if (hostOf(origin)?.hostname !== name) return refusal
+    if (URL.parse(origin)?.hostname !== name) return refusal
     return `${refusal}: the header Host has another port; in nginx, write "proxy_set_header Host $http_host"`
   }
 }
@@ -38,8 +38,4 @@ export class OriginCheck {
 export function isOfForeignPage(headers: IncomingHttpHeaders): boolean {
   const site = headers['sec-fetch-site']
   return site === 'same-site' || site === 'cross-site'
-}
-
-function hostOf(url: string): URL | undefined {
-  return URL.canParse(url) ? new URL(url) : undefined
 }

@@ -2,9 +2,8 @@
  * The first page of a console without a node: it creates an organisation, which then has one.
  * @module
  */
-import type { Caller } from './caller.ts'
-import { type Exchange, sendJson } from './exchange.ts'
-import { answerInput, type Input } from './input.ts'
+import type { Caller, Route } from './caller.ts'
+import { type Input, inputRoute } from './input.ts'
 import { mayDo } from './roles.ts'
 
 /** Either creates an alliance, or joins one with an invitation. */
@@ -75,33 +74,24 @@ export async function isSetupShown(caller: Caller, setup: Setup): Promise<boolea
 }
 
 /** Starts the setup unless it runs already, or ends it. */
-export async function startSetup(exchange: Exchange, caller: Caller, setup: Setup): Promise<void> {
-  await answerInput(exchange, async (input) => {
-    if (input.text('kind') === 'done') {
-      setup.forgetSecrets?.()
-      return sendJson(exchange, 200, {})
-    }
+export function setupRoute(setup: Setup): Route {
+  return inputRoute(async (input, caller) => {
+    if (input.text('kind') === 'done') return void setup.forgetSecrets?.()
     const request = requestOf(input)
     await caller.note('setup', input.logged())
     if ((await setup.state()).stage === 'new') setup.start(request)
-    return sendJson(exchange, 200, {})
   })
 }
 
 function requestOf(input: Input): SetupRequest {
   const common = {
     host: input.text('host'),
-    ...(input.has('displayName') && { displayName: input.text('displayName') }),
-    ...(input.has('backupTo') && { backupTo: input.text('backupTo') }),
-    ...(input.has('trustee') && { trustee: input.text('trustee') }),
+    ...input.givenTexts('displayName', 'backupTo', 'trustee'),
   }
   if (input.text('kind') === 'join') {
     return { kind: 'join', ...common, invitation: input.text('invitation') }
   }
   const [name, title] = [input.text('name'), input.text('title')]
-  const partners = {
-    ...(input.has('banks') && { banks: input.text('banks') }),
-    ...(input.has('regulator') && { regulator: input.text('regulator') }),
-  }
+  const partners = input.givenTexts('banks', 'regulator')
   return { kind: 'create', ...common, ...partners, name, title, isGuomi: input.boolean('isGuomi') }
 }

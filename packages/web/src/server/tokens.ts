@@ -3,7 +3,7 @@
  * A token has 256 random bits, so a slow hash would add nothing.
  * @module
  */
-import { createHash } from 'node:crypto'
+import { hash } from 'node:crypto'
 import { existsSync } from 'node:fs'
 import { readdir } from 'node:fs/promises'
 import { join } from 'node:path'
@@ -147,8 +147,7 @@ export class Tokens {
   }
 }
 
-const fileNameOf = (token: string): string =>
-  `${createHash('sha256').update(token).digest('hex')}.json`
+const fileNameOf = (token: string): string => `${hash('sha256', token)}.json`
 
 /** The name of a user has no colon. */
 function userOf({ name, role, fileName }: Entry): WebUser {

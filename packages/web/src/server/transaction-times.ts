@@ -22,9 +22,6 @@ export async function sendTransactionTimes(
   const answers = await Promise.all(
     nodes.map((node) => node.ask('getTransactionTimes', params, PATIENCE_MS)),
   )
-  return sendJson(
-    exchange,
-    200,
-    answers.filter((one) => typeof one === 'object' && one !== null),
-  )
+  const known = answers.filter((one) => typeof one === 'object' && one !== null)
+  return sendJson(exchange, 200, known)
 }

@@ -49,11 +49,10 @@ export class SourceVerifier {
     const body = isPost ? await readBody(request, SOURCE_BYTES_MAX) : ''
     if (body === undefined) return sendJson(exchange, 413, { reason: 'a source has at most 8 MB' })
     const groupId = Number(url.searchParams.get('group') ?? 1)
-    const client = node.client(groupId)
+    const address = url.searchParams.get('address') ?? ''
     try {
-      const { request: found } = await readPublishedContract(
-        client,
-        url.searchParams.get('address') ?? '',
+      const { request: found } = await node.withClient(groupId, (client) =>
+        readPublishedContract(client, address),
       )
       const result = this.#verify(isPost ? { ...found, source: membersOf(body) } : found)
       if (result !== undefined) return sendJson(exchange, 200, await result)
@@ -63,8 +62,6 @@ export class SourceVerifier {
     } catch (error) {
       if (!isBcosError(error)) throw error
       return sendJson(exchange, 400, { reason: error.message })
-    } finally {
-      await client.close()
     }
   }
 

@@ -19,8 +19,8 @@ import { Alerts } from './alerts/alerts.ts'
 import { alertRoutes } from './alerts/routes.ts'
 import { forwardCall } from './alliance-calls.ts'
 import { backupRoutes, type MemberBackups } from './backups.ts'
-import { Caller, type DeclaredRoute, type Route } from './caller.ts'
-import { serveCompiler, ServerCompiler, serveSources } from './compilers.ts'
+import { Caller, type DeclaredRoute, jsonRoute, type Route } from './caller.ts'
+import { readSources, serveCompiler, ServerCompiler } from './compilers.ts'
 import { evidenceRoute } from './evidence.ts'
 import { type Exchange, sendJson } from './exchange.ts'
 import { History } from './history.ts'
@@ -36,7 +36,7 @@ import type { Problem } from './problem.ts'
 import { forwardRequests } from './requests.ts'
 import { rightsOf, type WebRole, type WebUser } from './roles.ts'
 import { isApiPath, MemberService, refuseOrigin } from './service.ts'
-import { isSetupShown, type Setup, SETUP_ROLE, setupStateFor, startSetup } from './setup.ts'
+import { isSetupShown, type Setup, SETUP_ROLE, setupRoute, setupStateFor } from './setup.ts'
 import { SECURITY_HEADERS, StaticFiles } from './static-files.ts'
 import { Tokens } from './tokens.ts'
 import { sendTransactionTimes } from './transaction-times.ts'
@@ -130,7 +130,7 @@ export async function startWebConsole(init: WebConsoleInit): Promise<WebConsole>
   const login = new Login({ clock, random, passwords })
   const { alliance, service: find, examine, dataFolder } = init
   const oidc = await openOidc(init, clock, random)
-  const origins = originsOf(init, oidc)
+  const origins = new OriginCheck([init.allowedHosts ?? [], oidc?.publicUrl.hostname ?? []].flat())
   const files = await StaticFiles.read()
   const compiler = new ServerCompiler()
   const verifier = new SourceVerifier(clock)
@@ -248,13 +248,6 @@ async function openOidc(
   return file === undefined ? undefined : OidcLogin.open({ file, dataFolder, clock, random })
 }
 
-function originsOf(
-  { allowedHosts = [] }: WebConsoleInit,
-  oidc: OidcLogin | undefined,
-): OriginCheck {
-  return new OriginCheck(allowedHosts.concat(oidc?.publicUrl.hostname ?? []))
-}
-
 /** A browser comes back to the callback from a page of the provider, and the state protects that request. */
 function refusalOf(
   origins: OriginCheck,
@@ -312,6 +305,8 @@ interface Parts {
   readonly init: Pick<WebConsoleInit, 'examine' | 'setup'>
 }
 
+const notFound: Route = (exchange) => sendJson(exchange, 404, {})
+
 function routesOf(parts: Parts): readonly DeclaredRoute[] {
   const { node, others, history, login, compiler, verifier, alliance } = parts
   const { examine, setup } = parts.init
@@ -324,42 +319,19 @@ function routesOf(parts: Parts): readonly DeclaredRoute[] {
     ['POST /api/rpc', 'viewer', (exchange, caller) => forwardRequests(exchange, caller, node)],
     ['GET /api/times', 'viewer', (exchange) => sendTransactionTimes(exchange, [node, ...others])],
     ['POST /api/evidence', 'viewer', evidenceRoute(node, alliance)],
-    ['GET /api/sources', 'viewer', serveSources],
-    [
-      'GET /solidity',
-      'viewer',
-      async (exchange) => {
-        if (!(await serveCompiler(exchange))) sendJson(exchange, 404, {})
-      },
-    ],
+    ['GET /api/sources', 'viewer', jsonRoute(readSources)],
+    ['GET /solidity', 'viewer', serveCompiler],
     ['POST /api/compile', 'viewer', (exchange) => compiler.serve(exchange)],
     ['GET /api/verify', 'viewer', (exchange) => verifier.serve(exchange, node)],
     ['POST /api/verify', 'developer', (exchange) => verifier.serve(exchange, node)],
     [
       'GET /api/history',
       'viewer',
-      (exchange) => {
-        const groupId = Number(exchange.url.searchParams.get('group') ?? 1)
-        sendJson(exchange, 200, history.columns(groupId))
-      },
+      jsonRoute((query) => history.columns(Number(query.get('group') ?? 1))),
     ],
-    [
-      'POST /api/examine',
-      'viewer',
-      async (exchange) => sendJson(exchange, 200, (await examineOnce?.()) ?? []),
-    ],
-    [
-      'GET /api/setup',
-      'viewer',
-      async (exchange, caller) =>
-        sendJson(exchange, 200, setup && (await setupStateFor(caller, setup))),
-    ],
-    [
-      'POST /api/setup',
-      SETUP_ROLE,
-      (exchange, caller) =>
-        setup === undefined ? sendJson(exchange, 404, {}) : startSetup(exchange, caller, setup),
-    ],
+    ['POST /api/examine', 'viewer', jsonRoute(() => examineOnce?.() ?? [])],
+    ['GET /api/setup', 'viewer', jsonRoute((_, caller) => setup && setupStateFor(caller, setup))],
+    ['POST /api/setup', SETUP_ROLE, setup === undefined ? notFound : setupRoute(setup)],
     [
       'POST /api/alliance',
       'viewer',
@@ -373,17 +345,16 @@ function routesOf(parts: Parts): readonly DeclaredRoute[] {
 
 /** Tells the pages who has logged in, and what this console offers. */
 function sessionRoute({ login, oidc, service, alliance, init: { examine, setup } }: Parts): Route {
-  return async (exchange, caller) =>
-    sendJson(exchange, 200, {
-      user: caller.user?.name ?? null,
-      role: caller.user?.role ?? null,
-      hasPasswords: login.hasPasswords,
-      oidcUrl: oidc?.startUrl,
-      canExamine: examine !== undefined,
-      hasAlliance: alliance !== undefined,
-      serviceRights: caller.user && service.isOffered ? rightsOf(caller.user.role) : [],
-      isNew: setup !== undefined && (await isSetupShown(caller, setup)),
-    } satisfies SessionAnswer)
+  return jsonRoute(async (_, caller): Promise<SessionAnswer> => ({
+    user: caller.user?.name ?? null,
+    role: caller.user?.role ?? null,
+    hasPasswords: login.hasPasswords,
+    oidcUrl: oidc?.startUrl,
+    canExamine: examine !== undefined,
+    hasAlliance: alliance !== undefined,
+    serviceRights: caller.user && service.isOffered ? rightsOf(caller.user.role) : [],
+    isNew: setup !== undefined && (await isSetupShown(caller, setup)),
+  }))
 }
 
 /** Callers at the same time share one run. */

@@ -163,10 +163,7 @@ export class Alerts {
       )
     const alert = { ...settings, ...first, ...start?.position, open: [], waiting: [] }
     this.#alerts.set(alert, newProgress())
-    await this.#save().catch((error: unknown) => {
-      this.#alerts.delete(alert)
-      throw error
-    })
+    await this.#saveOrUndo(() => this.#alerts.delete(alert))
   }
 
   /** Waiting messages and positions stay. An empty key stays too, and so does the header while the server is the same. */
@@ -179,31 +176,21 @@ export class Alerts {
       secret: next.secret || secret,
       authorization: next.authorization ?? (isSameServer ? authorization : undefined),
     })
-    await this.#save().catch((error: unknown) => {
-      Object.assign(alert, { url, secret, authorization })
-      throw error
-    })
+    await this.#saveOrUndo(() => Object.assign(alert, { url, secret, authorization }))
     Object.assign(this.#alerts.get(alert) ?? {}, { failures: 0, pausedTicks: 0 })
   }
 
   async remove(name: string): Promise<void> {
     const alert = this.#named(name)
     this.#alerts.delete(alert)
-    await this.#save().catch((error: unknown) => {
-      this.#alerts.set(alert, newProgress())
-      throw error
-    })
+    await this.#saveOrUndo(() => this.#alerts.set(alert, newProgress()))
   }
 
   /** Why a test message did not arrive; `undefined` when it did. */
   test(name: string): Promise<string | undefined> {
     const alert = this.#named(name)
-    const message = this.#message(alert, {
-      kind: 'test',
-      state: 'once',
-      text: testText(alert.language),
-      details: {},
-    })
+    const text = testText(alert.language)
+    const message = this.#message(alert, { kind: 'test', state: 'once', text, details: {} })
     const request = this.#nextRequest(alert, [message])
     if (request === undefined) return Promise.resolve(busyRobotText(alert.language))
     return this.#deliver(alert, request.content)
@@ -385,6 +372,13 @@ export class Alerts {
     this.#saveProblem = await this.#save().then(() => undefined, messageOf)
     this.#isChanged ||= this.#saveProblem !== undefined
     this.#saves -= 1
+  }
+
+  #saveOrUndo(undo: () => unknown): Promise<void> {
+    return this.#save().catch((error: unknown) => {
+      undo()
+      throw error
+    })
   }
 
   /** After the stop, the file may belong to the next console. */

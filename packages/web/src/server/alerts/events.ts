@@ -3,7 +3,6 @@
  * @module
  */
 import type { ChainIndex, IndexedEvent } from '@bcos-ts/protocol/internal/ports'
-import type { Client } from '@bcos-ts/sdk'
 import { type Bookmark, bookmarkAfter, continueFrom } from '@bcos-ts/sdk/internal'
 import type { NodeProxy } from '../node-proxy.ts'
 import { gapNews } from './gap.ts'
@@ -33,7 +32,7 @@ const positionOf = (bookmark: Bookmark): EventPosition => ({
 
 /** The position after the latest block. Throws the errors of the index, also for a filter that it refuses. */
 export function firstEventPosition(node: NodeProxy, chosen: ChosenEvent): Promise<EventPosition> {
-  return withClient(node, chosen.group, async (client) => {
+  return node.withClient(chosen.group, async (client) => {
     const { latestBlock } = await client.index.status()
     await client.index.events({ ...filterOf(chosen), fromBlock: latestBlock + 1 })
     return positionOf(await bookmarkAfter(client, latestBlock))
@@ -48,7 +47,7 @@ export function readEvents(
 ): Promise<{ news: readonly News[]; position: EventPosition; hasMore: boolean }> {
   const { group } = chosen
   const from = bookmark?.nextBlock === nextBlock ? bookmark : { nextBlock }
-  return withClient(node, group, async (client) => {
+  return node.withClient(group, async (client) => {
     const { fromBlock, gap, idOf, after } = await continueFrom(client, from)
     if (fromBlock === Infinity) return { news: [], position: positionOf(from), hasMore: false }
     const page = await nextEvents(client.index, chosen, fromBlock)
@@ -67,23 +66,7 @@ export function readEvents(
   })
 }
 
-async function withClient<T>(
-  node: NodeProxy,
-  groupId: number,
-  ask: (client: Client) => Promise<T>,
-): Promise<T> {
-  const client = node.client(groupId)
-  try {
-    return await ask(client)
-  } finally {
-    await client.close()
-  }
-}
-
-function filterOf({ contract, name }: ChosenEvent): {
-  contract: string | undefined
-  event: string | undefined
-} {
+function filterOf({ contract, name }: ChosenEvent) {
   return { contract: contract || undefined, event: name || undefined }
 }
 

@@ -1,7 +1,7 @@
 import { UsageError } from '@bcos-ts/shell/internal'
-import type { DeclaredRoute, Route } from '../caller.ts'
-import { type Exchange, sendJson } from '../exchange.ts'
-import { answerInput, type Input } from '../input.ts'
+import { type DeclaredRoute, jsonRoute } from '../caller.ts'
+import type { Exchange } from '../exchange.ts'
+import { type Input, inputRoute } from '../input.ts'
 import type { OidcLogin } from '../oidc/oidc-login.ts'
 import type { AlertSettings } from './alert-file.ts'
 import type { Alerts } from './alerts.ts'
@@ -14,31 +14,23 @@ const KINDS: readonly string[] = [...STATE_KINDS, 'event', ...BUSINESS_KINDS]
 
 /** `change` is `add`, `edit`, `remove` or `test`. */
 export function alertRoutes(alerts: Alerts, oidc: OidcLogin | undefined): readonly DeclaredRoute[] {
-  const change: Route = (exchange, caller) =>
-    answerInput(exchange, async (input) => {
-      const [kind, name] = [input.text('change'), input.text('name')]
-      if (kind === 'test') {
-        const problem = await caller.act('testAlert', { name }, () => alerts.test(name))
-        return sendJson(exchange, 200, { problem })
-      }
-      if (kind === 'remove') await caller.act('removeAlert', { name }, () => alerts.remove(name))
-      else if (kind === 'edit') {
-        const receiver = receiverOf(input)
-        const { host } = new URL(receiver.url)
-        await caller.act('editAlert', { name, host }, () => alerts.edit(name, receiver))
-      } else {
-        const settings = settingsOf(input)
-        const { url, kinds, event, business } = settings
-        await caller.act(
-          'addAlert',
-          { name, host: new URL(url).host, kinds, event, business },
-          () => alerts.add(settings),
-        )
-      }
-      return sendJson(exchange, 200, {})
-    })
+  const change = inputRoute(async (input, caller) => {
+    const [kind, name] = [input.text('change'), input.text('name')]
+    if (kind === 'test')
+      return { problem: await caller.act('testAlert', { name }, () => alerts.test(name)) }
+    if (kind === 'remove') return caller.act('removeAlert', { name }, () => alerts.remove(name))
+    if (kind === 'edit') {
+      const receiver = receiverOf(input)
+      const { host } = new URL(receiver.url)
+      return caller.act('editAlert', { name, host }, () => alerts.edit(name, receiver))
+    }
+    const settings = settingsOf(input)
+    const { url, kinds, event, business } = settings
+    const details = { name, host: new URL(url).host, kinds, event, business }
+    return caller.act('addAlert', details, () => alerts.add(settings))
+  })
   return [
-    ['GET /api/alerts', 'administrator', (exchange) => sendJson(exchange, 200, alerts.view())],
+    ['GET /api/alerts', 'administrator', jsonRoute(() => alerts.view())],
     ['POST /api/alerts', 'administrator', change],
     ['GET /metrics', 'public', (exchange) => sendMetrics(exchange, alerts, oidc)],
   ]
@@ -62,7 +54,7 @@ bcos_oidc_failures_total ${oidc?.providerFailures ?? 0}
 
 function receiverOf(input: Input): Receiver {
   const url = input.text('url').trim()
-  const { protocol, username, password } = URL.canParse(url) ? new URL(url) : {}
+  const { protocol, username, password } = URL.parse(url) ?? {}
   if ((protocol !== 'https:' && protocol !== 'http:') || username !== '' || password !== '') {
     throw new UsageError(
       'webhook',

@@ -16,9 +16,9 @@ import {
 } from '@bcos-ts/common/internal'
 import { shareOf } from '@bcos-ts/secure-link/internal'
 import { LOGIN_NAMES, UsageError } from '@bcos-ts/shell/internal'
-import type { Caller, DeclaredRoute } from '../caller.ts'
+import { type Caller, type DeclaredRoute, jsonRoute } from '../caller.ts'
 import { readCookie, setCookie } from '../cookies.ts'
-import { type Exchange, sendJson } from '../exchange.ts'
+import type { Exchange } from '../exchange.ts'
 import type { Login } from '../login.ts'
 import { WEAKEST_FIRST, type WebUser } from '../roles.ts'
 import { isSameSecret, LoginRateLimit } from '../sessions.ts'
@@ -99,7 +99,7 @@ export class OidcLogin {
         'public',
         (exchange, caller) => this.#finish(exchange, caller, login),
       ],
-      ['GET /api/oidc/users', 'administrator', (exchange) => sendJson(exchange, 200, list())],
+      ['GET /api/oidc/users', 'administrator', jsonRoute(list)],
     ]
   }
 

@@ -2,7 +2,7 @@
  * The people who have logged in through the provider. Each keeps the name of the first login, and nobody else ever gets it.
  * @module
  */
-import { createHash } from 'node:crypto'
+import { hash } from 'node:crypto'
 import { existsSync } from 'node:fs'
 import { recordOf, SerialQueue } from '@bcos-ts/common/internal'
 import { UnreadableFileError } from '@bcos-ts/shell/internal'
@@ -82,9 +82,7 @@ export class People {
 }
 
 function userOf({ name, role, iss, sub }: Person): WebUser {
-  const credential = createHash('sha256')
-    .update(JSON.stringify([iss, sub]))
-    .digest('hex')
+  const credential = hash('sha256', JSON.stringify([iss, sub]))
   return { name, role, credential }
 }
 
