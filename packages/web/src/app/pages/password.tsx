@@ -27,7 +27,7 @@ export function PasswordPage() {
           </Field>
           <PasswordFields label={t('nextPassword')} />
           <div class="row">
-            <TaskButton task={task} text={t('saveSetting')} class="main" />
+            <TaskButton task={task} text={t('save')} class="main" />
           </div>
         </Form>
         <TaskOutcome task={task} />

@@ -47,10 +47,10 @@ export function RowHistoryPage({ args: [table = '', key] }: PageProps) {
               <Badge tone={one.before === null ? 'good' : one.after === null ? 'bad' : 'plain'}>
                 {t(
                   one.before === null
-                    ? 'historyAdded'
+                    ? 'rowWasAdded'
                     : one.after === null
-                      ? 'historyRemoved'
-                      : 'historyChanged',
+                      ? 'rowWasRemoved'
+                      : 'rowWasChanged',
                 )}
               </Badge>
             ),

@@ -62,9 +62,9 @@ export function ActionsPanel() {
           columns={[
             [t('time'), ({ time }) => time && formats.time(Date.parse(time))],
             [t('logUser'), ({ user }) => <bdi>{userText(t, user)}</bdi>],
-            [t('logAction'), ({ action }) => actionText(t, action)],
+            [t('action'), ({ action }) => actionText(t, action)],
             [
-              t('logDetails'),
+              t('details'),
               ({ details = {} }) =>
                 Object.entries(details).map(([name, value]) => (
                   <div key={name} class="code">

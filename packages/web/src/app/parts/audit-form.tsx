@@ -39,8 +39,8 @@ export function AuditForm(props: {
   const moves: readonly Choice[] =
     kind === 'payments'
       ? [
-          ['paid', t('partPaid')],
-          ['received', t('partReceived')],
+          ['paid', t('payer')],
+          ['received', t('payee')],
         ]
       : []
   const zone = new Intl.DateTimeFormat().resolvedOptions().timeZone

@@ -148,7 +148,7 @@ export function TransferList(
           ),
         ],
         [
-          t('tokenAmount'),
+          t('amount'),
           (one) =>
             one.isAmountHidden === true ? (
               t('amountHidden')
@@ -173,7 +173,7 @@ export function BalanceList({ filter, title, isOptional }: ListProps<BalanceFilt
       report={['balances', (audit) => audit.balance]}
       columns={[
         [t('holder'), (one) => <AddressLink address={one.holder} />],
-        [t('tokenAmount'), (one) => <Amount token={one.token} amount={one.amount} />, 'number'],
+        [t('amount'), (one) => <Amount token={one.token} amount={one.amount} />, 'number'],
         [t('token'), (one) => <TokenLink address={one.token} id={one.tokenId} />],
       ]}
     />

@@ -234,7 +234,7 @@ export function Records({
           [t('block'), (one) => <BlockLink number={one.blockNumber} />],
           [t('hiddenKind'), (one) => <Badge>{t(`${one.kind}Record`)}</Badge>],
           [
-            t('hiddenAmount'),
+            t('amount'),
             (one) =>
               one.isMovement !== false && <HiddenAmount asset={one.asset} units={one.amount} />,
             'number',
@@ -243,7 +243,7 @@ export function Records({
           [t('from'), (one) => BigInt(one.from) > 0n && <AddressLink address={one.from} />],
           [t('to'), (one) => BigInt(one.to) > 0n && <AddressLink address={one.to} />],
           [
-            t('hiddenDetail'),
+            t('details'),
             (one) =>
               (one.detail !== undefined || BigInt(one.memo) > 0n) && (
                 <bdi class="code long">

@@ -92,7 +92,7 @@ export function HiddenWalletPanel() {
     >
       <Form class="stack" aria-label={t('wallet')} onSend={send}>
         <div class="row">
-          <Field label={t('walletAct')}>
+          <Field label={t('action')}>
             <select value={act} onChange={(event) => onChoose(event.currentTarget.value)}>
               {optionsOf(acts, (one) => t(`${one}Act`))}
             </select>
@@ -187,7 +187,7 @@ function Account(props: NonNullable<ActResult['account']> & { readonly asset: st
           keyOf={({ id }) => id}
           columns={[
             [t('offerField'), ({ id }) => <span class="code long">{id}</span>],
-            [t('hiddenAmount'), ({ amount }) => money(amount), 'number'],
+            [t('amount'), ({ amount }) => money(amount), 'number'],
             [t('from'), ({ from }) => <AddressLink address={from} />],
             [t('to'), ({ to }) => <AddressLink address={to} />],
             [
@@ -200,7 +200,7 @@ function Account(props: NonNullable<ActResult['account']> & { readonly asset: st
                 ),
             ],
             [
-              t('hiddenDetail'),
+              t('details'),
               ({ contract, call }) => <bdi class="code long">{`${contract}.${call}`}</bdi>,
               'minor',
             ],

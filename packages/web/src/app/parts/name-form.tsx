@@ -37,7 +37,7 @@ export function NameForm(props: {
               <input name="organisation" defaultValue={organisation} maxLength={64} />
             </Field>
           )}
-          <TaskButton task={task} text={t('saveName')} />
+          <TaskButton task={task} text={t('save')} />
         </Form>
         <p class="note">{t('ownNamesText')}</p>
         <OutcomeText action={{ outcome: task.outcome, isBusy: false }} />

@@ -21,7 +21,7 @@ export function SettingForm(props: {
       <h3>{props.title}</h3>
       {props.children}
       <div class="row">
-        <TaskButton task={props} text={t('saveSetting')} class="main" />
+        <TaskButton task={props} text={t('save')} class="main" />
         <button type="button" onClick={props.onCancel}>
           {t('cancel')}
         </button>

@@ -188,7 +188,6 @@ export const en = {
   noTransaction: 'There is no such transaction, or it is not in a block yet.',
   noTransactions: 'The block has no transactions.',
   node: 'Node',
-  nodeId: 'Node id',
   nodes: 'Nodes',
   notAnswered: 'Not answered yet',
   notDeployable:

@@ -185,7 +185,6 @@ export const zh: Readonly<Record<keyof typeof en, string>> = {
   noTransaction: '没有这笔交易，或者它尚未上链。',
   noTransactions: '该区块没有交易。',
   node: '节点',
-  nodeId: '节点 ID',
   nodes: '节点',
   notAnswered: '尚未答复',
   notDeployable: '无法在此部署该合约：它是接口，或者需要链接库。需要链接库时请使用命令行控制台。',

@@ -34,7 +34,7 @@ export function List() {
   return (
     <>
       <PageTitle title={t('documentsPage')}>
-        <TaskButton task={task} text={t('documentsExport')} onClick={() => task.run(exportAll)} />
+        <TaskButton task={task} text={t('exportCsv')} onClick={() => task.run(exportAll)} />
       </PageTitle>
       <UnlockBar />
       <TaskOutcome task={task} />

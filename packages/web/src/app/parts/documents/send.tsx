@@ -87,7 +87,7 @@ export function SendPanel({ onSent }: { readonly onSent: () => void }) {
                   defaultChecked={isRegulator}
                 />{' '}
                 <bdi class="long">{accountName(chain, one) ?? one}</bdi>{' '}
-                {isRegulator && `(${t('documentRegulator')})`}
+                {isRegulator && `(${t('kindRegulator')})`}
               </label>
             )
           })}

@@ -23,7 +23,7 @@ export function Recipients({ recipients }: Pick<DocumentRecord, 'recipients'>) {
         .filter(({ note }) => note !== 'replaced')
         .map(({ member, status, isRegulator, wrongFrom, note }) => (
           <div key={member}>
-            <AddressLink address={member} /> {isRegulator && `(${t('documentRegulator')}) `}
+            <AddressLink address={member} /> {isRegulator && `(${t('kindRegulator')}) `}
             {note === 'lost' ? (
               <Badge tone="bad">{t('delivery_lost')}</Badge>
             ) : (
