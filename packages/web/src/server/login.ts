@@ -145,11 +145,7 @@ export class Login {
   }
 }
 
-interface Credentials {
-  readonly token: string
-  readonly name: string
-  readonly password: string
-}
+type Credentials = Readonly<Record<'token' | 'name' | 'password', string>>
 
 /** Anything else than text becomes empty text. */
 function credentialsOf(body: string | undefined): Credentials {

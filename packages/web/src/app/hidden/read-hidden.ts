@@ -26,10 +26,13 @@ export type HiddenQuestion =
       readonly logs: readonly ReceiptLog[]
     }
 
-export interface HiddenJob {
-  /** The file with the viewing key. */
+/** The file with a viewing key. It stays in memory, and only a worker opens it. */
+export interface KeyFile {
   readonly key: Uint8Array
   readonly password: string
+}
+
+export interface HiddenJob extends KeyFile {
   readonly suite: SuiteName
   readonly question: HiddenQuestion
 }

@@ -4,7 +4,7 @@
  */
 import type { Operation, Problem, Terms } from '@bcos-ts/service/internal'
 import { type Refusal, refusalOf } from '../state/causes.ts'
-import { type Query, readService, refusalIn, serviceUrl } from './service.ts'
+import { postOf, type Query, readService, refusalIn, serviceUrl } from './service.ts'
 
 /** How long one request waits for the outcome. */
 const WAIT_SECONDS = 10
@@ -68,11 +68,8 @@ interface Write {
 /** `isRepeated` says that an earlier request may have arrived, so that a refusal of this one proves nothing. */
 async function write(groupId: number, request: Write, isRepeated: boolean): Promise<OrderProgress> {
   const { path, key, query, body } = request
-  const type = typeof body === 'string' ? 'application/json' : 'application/octet-stream'
   const response = await fetch(serviceUrl(groupId, path, query), {
-    method: 'POST',
-    headers: { 'Idempotency-Key': key, 'Content-Type': type },
-    body,
+    ...postOf(body, key),
     // An upload takes as long as it needs.
     ...(typeof body === 'string' && { signal: AbortSignal.timeout(ANSWER_MS) }),
   })

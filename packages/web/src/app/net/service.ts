@@ -37,10 +37,11 @@ export function serviceUrl(groupId: number, path: string, parameters: Query = {}
   return `api/v1/groups/${groupId}/${path}?${query}`
 }
 
-export const postOf = (body: ArrayBuffer | null, key?: string): RequestInit => ({
+/** A text is sent as JSON. */
+export const postOf = (body: ArrayBuffer | Blob | string | null, key?: string): RequestInit => ({
   method: 'POST',
   headers: {
-    'Content-Type': 'application/octet-stream',
+    'Content-Type': typeof body === 'string' ? 'application/json' : 'application/octet-stream',
     ...(key !== undefined && { 'Idempotency-Key': key }),
   },
   body,

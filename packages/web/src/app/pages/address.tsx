@@ -11,12 +11,18 @@ import {
 import { IndexNotice } from '../parts/index-list.tsx'
 import { Facts, PageTitle, Panel } from '../parts/layout.tsx'
 import { NameForm } from '../parts/name-form.tsx'
-import { AddressLink, Copyable, TransactionLink, useAccountName } from '../parts/references.tsx'
+import {
+  AddressLink,
+  Copyable,
+  PageLink,
+  TransactionLink,
+  useAccountName,
+} from '../parts/references.tsx'
 import { useChain } from '../state/chain.ts'
 import { useContract } from '../state/contracts.ts'
 import { type Translate, useText } from '../state/language.ts'
 import { ownersOf } from '../state/names.ts'
-import { linkTo, type PageProps } from '../state/route.ts'
+import type { PageProps } from '../state/route.ts'
 import { useAnswer } from '../state/use-answer.ts'
 import { auditLink } from './audit.tsx'
 
@@ -58,9 +64,7 @@ function Summary({ address }: { readonly address: string }) {
     <>
       <PageTitle title={owner ?? contract?.name ?? kind}>
         <span class="neighbours">
-          {isContract && (
-            <a href={linkTo(groupId, 'contract', address)}>{t('functionsAndSource')}</a>
-          )}
+          {isContract && <PageLink to={['contract', address]} text={t('functionsAndSource')} />}
           <a
             href={auditLink(
               groupId,

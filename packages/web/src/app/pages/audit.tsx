@@ -11,6 +11,7 @@ import { AuditorKey } from '../parts/auditor-key.tsx'
 import { EventList, TransactionList, TransferList } from '../parts/chain-lists.tsx'
 import { IndexNotice } from '../parts/index-list.tsx'
 import { Loading, PageTitle, Panel } from '../parts/layout.tsx'
+import { PageLink } from '../parts/references.tsx'
 import { useChain } from '../state/chain.ts'
 import { useHasDocuments } from '../state/has-documents.ts'
 import { useDecimalsReader } from '../state/hidden-assets.ts'
@@ -61,8 +62,8 @@ export function AuditPage({ args: [text = ''] }: PageProps) {
               {t(one)}
             </a>
           ))}
-          {hasDocuments && <a href={linkTo(groupId, 'documents')}>{t('documentsPage')}</a>}
-          {hasService && <a href={linkTo(groupId, 'statement')}>{t('statement')}</a>}
+          {hasDocuments && <PageLink to="documents" text={t('documentsPage')} />}
+          {hasService && <PageLink to="statement" text={t('statement')} />}
         </nav>
         <AuditForm
           {...{ kind, fields }}

@@ -8,6 +8,7 @@ import {
   BlockLink,
   Copyable,
   NodeLabel,
+  nodeList,
   TransactionLink,
 } from '../parts/references.tsx'
 import { StatusBadge } from '../parts/status.tsx'
@@ -18,7 +19,7 @@ import { useContract } from '../state/contracts.ts'
 import { decodeCall } from '../state/decoding.ts'
 import { useFormats, useText } from '../state/language.ts'
 import type { PageProps } from '../state/route.ts'
-import { NO_ADDRESS } from '../state/transaction.ts'
+import { NO_ADDRESS, targetOf } from '../state/transaction.ts'
 import { useAnswer } from '../state/use-answer.ts'
 
 const PAGE = 50
@@ -73,16 +74,13 @@ function HeaderPanel({
   const t = useText()
   const { time } = useFormats()
   const { sealerList, sealer, signatures = [] } = header
-  const signers = signatures.map(({ index }) => (
-    <NodeLabel key={index} nodeId={sealerList[index]} />
-  ))
   return (
     <Panel title={t('header')}>
       <Facts
         facts={[
           [t('time'), time(Number(header.timestamp))],
           [t('leader'), header.number > 0 && <NodeLabel nodeId={sealerList[sealer]} />],
-          [t('signedBy'), signers.length > 0 ? <span class="list">{signers}</span> : undefined],
+          [t('signedBy'), nodeList(signatures.map(({ index }) => sealerList[index]))],
           [t('hash'), <Copyable text={header.hash} />],
           [t('parentHash'), <span class="code">{header.parentHash}</span>],
           [t('stateRoot'), <span class="code">{header.stateRoot}</span>],
@@ -132,16 +130,7 @@ function ReceiptTable({ receipts }: { readonly receipts: readonly ReceiptSummary
         [t('hash'), (receipt) => <TransactionLink hash={receipt.transactionHash} />],
         [t('result'), (receipt) => <StatusBadge receipt={receipt} />],
         [t('from'), (receipt) => <AddressLink address={receipt.from} />, 'minor'],
-        [
-          t('to'),
-          (receipt) =>
-            receipt.contractAddress === NO_ADDRESS ? (
-              <AddressLink address={receipt.to} />
-            ) : (
-              <AddressLink address={receipt.contractAddress} />
-            ),
-          'minor',
-        ],
+        [t('to'), (receipt) => <AddressLink address={targetOf(receipt)} />, 'minor'],
         [t('calledFunction'), (receipt) => <FunctionName receipt={receipt} />],
         [t('gasUsed'), (receipt) => number(receipt.gasUsed), 'minor number'],
       ]}

@@ -7,11 +7,12 @@ import { RegisterPanel } from '../parts/contract/register.tsx'
 import { PublishedSourcePanel } from '../parts/contract/verification.tsx'
 import { HiddenAssetPanel } from '../parts/hidden-payments.tsx'
 import { Loading, PageTitle } from '../parts/layout.tsx'
+import { PageLink } from '../parts/references.tsx'
 import { useChain } from '../state/chain.ts'
 import { type KnownContract, refreshContract, useContract } from '../state/contracts.ts'
 import { useText } from '../state/language.ts'
 import { useMayWrite } from '../state/rights.tsx'
-import { linkTo, type PageProps } from '../state/route.ts'
+import type { PageProps } from '../state/route.ts'
 import { useAnswer } from '../state/use-answer.ts'
 
 /** A contract: who has published what about it, its source and its functions. */
@@ -34,7 +35,7 @@ export function ContractPage({ args: [given = ''] }: PageProps) {
       <PageTitle
         title={contract?.name ?? t(hasCode || code === undefined ? 'contract' : 'address')}
       >
-        <a href={linkTo(chain.groupId, 'address', address)}>{t('activityOfAddress')}</a>
+        <PageLink to={['address', address]} text={t('activityOfAddress')} />
       </PageTitle>
       {code === undefined ? (
         <Loading error={error} />

@@ -7,12 +7,12 @@ import { RegisterPanel } from '../parts/contract/register.tsx'
 import { SourcePanel } from '../parts/contract/source-panel.tsx'
 import { RowButton } from '../parts/form.tsx'
 import { PageTitle, Panel } from '../parts/layout.tsx'
+import { PageLink } from '../parts/references.tsx'
 import { ItemTable } from '../parts/table.tsx'
 import { useChain } from '../state/chain.ts'
 import { forgetContract, keptContracts } from '../state/kept-contracts.ts'
 import { useText } from '../state/language.ts'
 import { OnlyForWriters } from '../state/rights.tsx'
-import { linkTo } from '../state/route.ts'
 
 /** Lists the contracts of the group and of this browser. Developers also write, deploy and publish them. */
 export function ContractsPage() {
@@ -43,11 +43,7 @@ export function ContractsPage() {
             columns={[
               [
                 t('contractName'),
-                ({ address, name }) => (
-                  <a href={linkTo(chain.groupId, 'contract', address)}>
-                    <bdi>{name}</bdi>
-                  </a>
-                ),
+                ({ address, name }) => <PageLink to={['contract', address]} text={name} />,
               ],
               [t('address'), ({ address }) => <span class="code long">{address}</span>],
               [

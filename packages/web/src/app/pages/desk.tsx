@@ -10,11 +10,11 @@ import { OffersPanel } from '../parts/business/trade-panels.tsx'
 import { TransferButton, TransfersPanel } from '../parts/business/transfers.tsx'
 import { useWords } from '../parts/business/words.ts'
 import { PageTitle } from '../parts/layout.tsx'
+import { PageLink } from '../parts/references.tsx'
 import { useChain } from '../state/chain.ts'
 import { useHasDocuments } from '../state/has-documents.ts'
 import { useText } from '../state/language.ts'
 import { rightOf } from '../state/rights.tsx'
-import { linkTo } from '../state/route.ts'
 
 const LISTED = 5
 
@@ -28,9 +28,7 @@ export function DeskPage() {
       {mayAct ? (
         <div class="row">
           <FormButton text={b('pay')} class="main" form={<PayForm />} />
-          <a class="button plain" href={linkTo(chain.groupId, 'list')}>
-            {b('payList')}
-          </a>
+          <PageLink to="list" text={b('payList')} class="button plain" />
           <TransferButton />
           {hasDocuments && <FormButton text={b('sendInvoice')} form={<InvoiceForm />} />}
           <FormButton text={b('redeem')} form={<RedeemForm />} />

@@ -5,6 +5,7 @@ import { useEffect, useRef, useState } from 'preact/hooks'
 import { checkList } from '../net/lists.ts'
 import { Cause } from '../parts/business/cause.tsx'
 import { useWords } from '../parts/business/words.ts'
+import { Form } from '../parts/form.tsx'
 import { PageTitle, Panel } from '../parts/layout.tsx'
 import { sheetsIn } from '../parts/lists/causes.ts'
 import { type Checked, CheckView } from '../parts/lists/check.tsx'
@@ -128,20 +129,17 @@ function ChosenFile({
     <>
       <Panel>
         {chooser}
-        <form
+        <Form
           ref={form}
           class="stack"
           onInput={() => reset('fieldsChanged')}
-          onSubmit={(event) => {
-            event.preventDefault()
-            void check()
-          }}
+          onSend={() => check()}
         >
           <ListFields causes={causes} isWorkbook={/\.xlsx$/i.test(file.name)} {...parts} />
           <button type="submit" class={notice === 'fieldsChanged' ? 'main' : undefined}>
             {l('checkAgain')}
           </button>
-        </form>
+        </Form>
         <div role="status" class="outcome">
           {notice !== undefined && <p class={isBad ? 'notice bad' : 'notice'}>{l(notice)}</p>}
           {cause !== undefined && (

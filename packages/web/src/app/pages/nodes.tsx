@@ -1,7 +1,7 @@
 import { type Client, Consensus } from '@bcos-ts/sdk'
 import { Form, type FormValues, optionsOf, TaskButton } from '../parts/form.tsx'
 import { Badge, Field, Loading, PageTitle, Panel } from '../parts/layout.tsx'
-import { NodeLabel } from '../parts/references.tsx'
+import { NodeLabel, PageLink } from '../parts/references.tsx'
 import { ItemTable } from '../parts/table.tsx'
 import { outcomeOf, OutcomeText, useAction } from '../state/action.tsx'
 import { nodeName, useChain } from '../state/chain.ts'
@@ -9,7 +9,6 @@ import { useClosedGroup } from '../state/closed-group.ts'
 import { loadProgress } from '../state/group-state.ts'
 import { useFormats, useText } from '../state/language.ts'
 import { OnlyFor } from '../state/role.tsx'
-import { linkTo } from '../state/route.ts'
 import { useRepeatedAnswer } from '../state/use-answer.ts'
 
 const REFRESH_MS = 3000
@@ -50,7 +49,7 @@ function Members({ members, leader }: Awaited<ReturnType<typeof loadMembers>>) {
       </Panel>
       {chain.hasAlliance ? (
         <p>
-          <a href={linkTo(chain.groupId, 'alliance')}>{t('rolesByVote')}</a>
+          <PageLink to="alliance" text={t('rolesByVote')} />
         </p>
       ) : (
         <OnlyFor least="administrator">

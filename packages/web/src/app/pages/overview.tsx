@@ -8,6 +8,7 @@ import { NameForm } from '../parts/name-form.tsx'
 import { DecisionsPanel } from '../parts/overview/decisions.tsx'
 import { GroupMembersPanel } from '../parts/overview/members.tsx'
 import { RecentSentences } from '../parts/overview/recent.tsx'
+import { PageLink } from '../parts/references.tsx'
 import { ItemTable } from '../parts/table.tsx'
 import { loadBlocks } from '../state/blocks.ts'
 import { useChain } from '../state/chain.ts'
@@ -16,7 +17,6 @@ import { useIndexPages } from '../state/index-pages.ts'
 import { useFormats, useText } from '../state/language.ts'
 import { groupName } from '../state/names.ts'
 import { isAboutOwnKey } from '../state/open-decisions.ts'
-import { linkTo } from '../state/route.ts'
 import { useAnswer } from '../state/use-answer.ts'
 
 const LISTED = 6
@@ -66,10 +66,10 @@ function AllianceNews() {
 function Assets() {
   const t = useText()
   const { number } = useFormats()
-  const { client, groupId } = useChain()
+  const { client } = useChain()
   const pages = useIndexPages(client.index.tokens, { order: 'oldest' }, LISTED)
   if (isUnknownMethod(pages.error)) return null
-  const link = <a href={linkTo(groupId, 'tokens')}>{t('allAssets')}</a>
+  const link = <PageLink to="tokens" text={t('allAssets')} />
   return (
     <PreviewPanel title={t('assets')} {...{ link, pages }}>
       <div class="index-list">
@@ -95,13 +95,13 @@ function Assets() {
 /** Payments. A group without assets shows its transactions, and a node without an index its blocks. */
 function Recent() {
   const t = useText()
-  const { client, groupId, nodes } = useChain()
+  const { client, nodes } = useChain()
   // The list of nodes is renewed every few seconds, however fast the blocks come.
   const { value: assets, error } = useAnswer(() => client.index.tokens({ limit: 1 }), [nodes])
   if (isUnknownMethod(error)) return <LatestBlocks />
   if (assets === undefined) return <Loading error={error} />
   if (assets.items.length > 0) {
-    const link = <a href={linkTo(groupId, 'audit')}>{t('allPayments')}</a>
+    const link = <PageLink to="audit" text={t('allPayments')} />
     return (
       <RecentSentences
         key="payments"
@@ -113,7 +113,7 @@ function Recent() {
       />
     )
   }
-  const link = <a href={linkTo(groupId, 'transactions')}>{t('allTransactions')}</a>
+  const link = <PageLink to="transactions" text={t('allTransactions')} />
   return (
     <RecentSentences
       title={t('recentTransactions')}
@@ -130,10 +130,7 @@ function LatestBlocks() {
   const chain = useChain()
   const { value, error } = useAnswer(() => loadBlocks(chain, chain.height, LISTED), [chain.height])
   return (
-    <Panel
-      title={t('latestBlocks')}
-      actions={<a href={linkTo(chain.groupId, 'blocks')}>{t('all')}</a>}
-    >
+    <Panel title={t('latestBlocks')} actions={<PageLink to="blocks" text={t('all')} />}>
       {value === undefined ? <Loading error={error} /> : <BlockTable blocks={value} />}
     </Panel>
   )

@@ -1,7 +1,7 @@
 import type { Problem } from '../../server/problem.ts'
 import { callServer } from '../net/server.ts'
 import { Badge, Facts, Loading, PageTitle, Panel } from '../parts/layout.tsx'
-import { NodeLabel } from '../parts/references.tsx'
+import { NodeLabel, nodeList } from '../parts/references.tsx'
 import { useChain } from '../state/chain.ts'
 import { loadProgress, type Sealer } from '../state/group-state.ts'
 import { type TextName, useFormats, useLanguage, useText } from '../state/language.ts'
@@ -37,18 +37,6 @@ const STAGES = new Map<string, readonly [TextName, ((sealer: Sealer) => boolean)
   ['writing the block', ['stageWriting']],
 ])
 
-function nodeList(sealers: readonly Sealer[]) {
-  return (
-    sealers.length > 0 && (
-      <span class="list">
-        {sealers.map(({ nodeId }) => (
-          <NodeLabel key={nodeId} nodeId={nodeId} />
-        ))}
-      </span>
-    )
-  )
-}
-
 function NextBlockPanel() {
   const t = useText()
   const { number } = useFormats()
@@ -64,6 +52,9 @@ function NextBlockPanel() {
     sealers = [],
   } = answer.value
   const [text, isAwaited = () => false] = STAGES.get(stage) ?? []
+  const ids = sealers.map(({ nodeId }) => nodeId)
+  const awaited = sealers.filter((one) => isAwaited(one)).map(({ nodeId }) => nodeId)
+  const unconnected = ids.filter((id) => nodes.every(({ nodeId }) => nodeId !== id))
   const isIdle = stage === 'no proposal' && pendingTransactions === 0
   return (
     <Panel title={t('nextBlock')}>
@@ -76,11 +67,8 @@ function NextBlockPanel() {
               t('stage'),
               <strong>{text === undefined ? missing : t(isIdle ? 'stageIdle' : text)}</strong>,
             ],
-            [t('awaitedVotes'), nodeList(sealers.filter((sealer) => isAwaited(sealer)))],
-            [
-              t('unconnectedSealers'),
-              nodeList(sealers.filter(({ nodeId }) => nodes.every((one) => one.nodeId !== nodeId))),
-            ],
+            [t('awaitedVotes'), nodeList(awaited)],
+            [t('unconnectedSealers'), nodeList(unconnected)],
             [t('leader'), leader && <NodeLabel nodeId={leader} />],
             [t('neededVotes'), quorum && number(quorum)],
             [t('pendingTransactions'), number(pendingTransactions)],

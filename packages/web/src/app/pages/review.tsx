@@ -3,10 +3,10 @@ import { InvoicesPanel } from '../parts/business/invoices.tsx'
 import { DocumentsPanel } from '../parts/business/money-panels.tsx'
 import { PageTitle } from '../parts/layout.tsx'
 import { RecentSentences } from '../parts/overview/recent.tsx'
+import { PageLink } from '../parts/references.tsx'
 import { useChain } from '../state/chain.ts'
 import { useHasDocuments } from '../state/has-documents.ts'
 import { useText } from '../state/language.ts'
-import { linkTo } from '../state/route.ts'
 import { useShowsDocuments } from '../state/unlock.tsx'
 
 const LISTED = 8
@@ -14,7 +14,7 @@ const LISTED = 8
 /** The first page of an auditor: the payments of all members, and the invoices behind them. */
 export function ReviewPage() {
   const t = useText()
-  const { client, groupId } = useChain()
+  const { client } = useChain()
   const [hasDocuments, isUnlocked] = [useHasDocuments(), useShowsDocuments()]
   return (
     <>
@@ -25,7 +25,7 @@ export function ReviewPage() {
         query={client.index.transfers}
         size={LISTED}
         empty={t('noPayments')}
-        link={<a href={linkTo(groupId, 'audit')}>{t('allPayments')}</a>}
+        link={<PageLink to="audit" text={t('allPayments')} />}
       />
       {hasDocuments && isUnlocked && (
         <>

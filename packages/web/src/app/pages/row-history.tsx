@@ -3,7 +3,7 @@ import { cut, Time } from '../parts/chain-lists.tsx'
 import { Form, InputField } from '../parts/form.tsx'
 import { IndexList, IndexNotice } from '../parts/index-list.tsx'
 import { Badge, PageTitle } from '../parts/layout.tsx'
-import { BlockLink } from '../parts/references.tsx'
+import { BlockLink, PageLink } from '../parts/references.tsx'
 import { useChain } from '../state/chain.ts'
 import { useText } from '../state/language.ts'
 import { linkTo, type PageProps } from '../state/route.ts'
@@ -18,7 +18,7 @@ export function RowHistoryPage({ args: [table = '', key] }: PageProps) {
   return (
     <>
       <PageTitle title={t('historyOfTable', { name: table })}>
-        <a href={linkTo(groupId, 'table', table)}>{t('currentRows')}</a>
+        <PageLink to={['table', table]} text={t('currentRows')} />
       </PageTitle>
       <IndexNotice isAboutRows />
       <Form class="row" onSend={({ text }) => open(text('key'))}>
@@ -35,11 +35,7 @@ export function RowHistoryPage({ args: [table = '', key] }: PageProps) {
           [t('block'), (one) => <BlockLink number={one.blockNumber} />, 'number'],
           [
             t('rowKey'),
-            (one) => (
-              <a href={linkTo(groupId, 'rows', table, one.key)}>
-                <bdi>{cut(one.key) || '""'}</bdi>
-              </a>
-            ),
+            (one) => <PageLink to={['rows', table, one.key]} text={cut(one.key) || '""'} />,
           ],
           [
             t('change'),

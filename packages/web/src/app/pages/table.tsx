@@ -1,6 +1,7 @@
 import { Tables } from '@bcos-ts/sdk'
 import { useState } from 'preact/hooks'
 import { Loading, PageTitle, Panel } from '../parts/layout.tsx'
+import { PageLink } from '../parts/references.tsx'
 import { RowDialog } from '../parts/row-dialog.tsx'
 import { FilterForm, RowGrid } from '../parts/row-grid.tsx'
 import { CursorPager, useCursors } from '../parts/table.tsx'
@@ -9,7 +10,7 @@ import { csvHead, csvLine } from '../state/csv.ts'
 import { download } from '../state/download.ts'
 import { useText } from '../state/language.ts'
 import { OnlyForWriters, useMayWrite } from '../state/rights.tsx'
-import { linkTo, type PageProps } from '../state/route.ts'
+import type { PageProps } from '../state/route.ts'
 import type { ShownRow } from '../state/row-change.ts'
 import { useReader } from '../state/signer.tsx'
 import { isNumber, readRows, type RowFilter, type TableSource } from '../state/table-rows.ts'
@@ -21,7 +22,7 @@ const EXPORT_PAGE = 1000
 /** The rows of a table, like a spreadsheet. */
 export function TablePage({ args: [name = ''] }: PageProps) {
   const t = useText()
-  const { client, groupId } = useChain()
+  const { client } = useChain()
   const reader = useReader()
   const table = useAnswer(
     async () => ({ found: await new Tables(client, reader).desc(name) }),
@@ -31,7 +32,7 @@ export function TablePage({ args: [name = ''] }: PageProps) {
   return (
     <>
       <PageTitle title={name}>
-        <a href={linkTo(groupId, 'rows', name)}>{t('rowHistory')}</a>
+        <PageLink to={['rows', name]} text={t('rowHistory')} />
       </PageTitle>
       {table.value === undefined && <Loading error={table.error} />}
       {table.value !== undefined && found === undefined && <p class="empty">{t('noSuchTable')}</p>}

@@ -3,6 +3,7 @@ import { withRefusalAsCode } from '@bcos-ts/sdk/internal'
 import { useState } from 'preact/hooks'
 import { Form, type FormValues, InputField, TaskButton } from '../parts/form.tsx'
 import { Field, Loading, PageTitle, Panel } from '../parts/layout.tsx'
+import { PageLink } from '../parts/references.tsx'
 import { CursorPager, ItemTable, useCursors } from '../parts/table.tsx'
 import { outcomeOf, OutcomeText, useAction } from '../state/action.tsx'
 import { useChain } from '../state/chain.ts'
@@ -29,7 +30,7 @@ export function TablesPage() {
 
 function TableList() {
   const t = useText()
-  const { client, groupId } = useChain()
+  const { client } = useChain()
   const paging = useCursors()
   const after = paging.cursor ?? ''
   const answer = useAnswer(async () => ({ list: await listTables(client, after) }), [after])
@@ -44,14 +45,7 @@ function TableList() {
         items={list.tables}
         keyOf={({ name }) => name}
         columns={[
-          [
-            t('tableName'),
-            ({ name }) => (
-              <a href={linkTo(groupId, 'table', name)}>
-                <bdi>{name}</bdi>
-              </a>
-            ),
-          ],
+          [t('tableName'), ({ name }) => <PageLink to={['table', name]} text={name} />],
           [t('keyField'), ({ keyField }) => <bdi>{keyField}</bdi>],
           [t('otherFields'), ({ valueFields }) => <bdi>{valueFields.join(', ')}</bdi>],
         ]}

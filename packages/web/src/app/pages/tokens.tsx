@@ -5,11 +5,11 @@ import { UnlockBar, UnlockedPayments } from '../parts/auditor-key.tsx'
 import { Amount, BalanceList, TokenLink, TransferList } from '../parts/chain-lists.tsx'
 import { IndexList, IndexNotice } from '../parts/index-list.tsx'
 import { Facts, Loading, PageTitle, Panel } from '../parts/layout.tsx'
-import { AddressLink, Copyable } from '../parts/references.tsx'
+import { AddressLink, Copyable, PageLink } from '../parts/references.tsx'
 import { useChain } from '../state/chain.ts'
 import { useTokenDetails } from '../state/index-pages.ts'
 import { useFormats, useText } from '../state/language.ts'
-import { linkTo, type PageProps } from '../state/route.ts'
+import type { PageProps } from '../state/route.ts'
 import { useAnswer } from '../state/use-answer.ts'
 import { addressIn } from './address.tsx'
 import { auditLink } from './audit.tsx'
@@ -24,7 +24,7 @@ function standardText(standard: TokenStandard, t: ReturnType<typeof useText>): s
 export function TokensPage() {
   const t = useText()
   const { number } = useFormats()
-  const { client, groupId } = useChain()
+  const { client } = useChain()
   const { value: probe } = useAnswer(
     () => client.call(HIDDEN_ADDRESS, HIDDEN_ADDRESS, new Uint8Array(4)),
     [client],
@@ -32,7 +32,7 @@ export function TokensPage() {
   return (
     <>
       <PageTitle title={t('assets')}>
-        {probe?.status === 0 && <a href={linkTo(groupId, 'hidden')}>{t('hiddenPayments')}</a>}
+        {probe?.status === 0 && <PageLink to="hidden" text={t('hiddenPayments')} />}
       </PageTitle>
       <IndexNotice />
       <IndexList

@@ -1,8 +1,7 @@
-import { messageOf } from '@bcos-ts/common/internal'
 import { parseAbi } from '@bcos-ts/protocol/abi'
 import { Cns } from '@bcos-ts/sdk'
 import { disputeOfName } from '@bcos-ts/sdk/internal'
-import { useState } from 'preact/hooks'
+import { useTask } from '../state/action.tsx'
 import { type Chain, useChain } from '../state/chain.ts'
 import { keepContract, type KeptContract } from '../state/kept-contracts.ts'
 import { useText } from '../state/language.ts'
@@ -22,23 +21,19 @@ export function AddContractPanel({
   const t = useText()
   const chain = useChain()
   const reader = useReader()
-  const [problem, setProblem] = useState('')
-  const add = async (values: FormValues): Promise<void> => {
-    const text = (name: string): string => values.text(name).trim()
-    try {
+  const { outcome, run } = useTask()
+  const add = (values: FormValues): Promise<void> =>
+    run(async () => {
+      const text = (name: string): string => values.text(name).trim()
+
       const cns = new Cns({ client: chain.client, account: reader })
       const found =
         text('abi') === '' ? await registered(chain, cns, text('name')) : typed(text, address)
-      if (found === undefined) return setProblem(t('notRegistered'))
+      if (found === undefined) throw new Error(t('notRegistered'))
       keepContract(chain, found)
-      setProblem('')
       values.clear()
       onAdded()
-    } catch (error) {
-      setProblem(messageOf(error))
-    }
-    return undefined
-  }
+    })
   return (
     <Panel title={t('addContract')}>
       <p>{t('addContractText')}</p>
@@ -55,7 +50,7 @@ export function AddContractPanel({
             <textarea name="abi" rows={3} spellcheck={false} />
           </Field>
           <p role="alert" class="bad">
-            {problem}
+            {outcome?.isGood === false && outcome.text}
           </p>
           <button type="submit">{t('add')}</button>
         </Form>

@@ -7,7 +7,7 @@ import { TaskOutcome, useTask } from '../state/action.tsx'
 import { useChain } from '../state/chain.ts'
 import { useLanguage, useText } from '../state/language.ts'
 import { useRepeatedAnswer } from '../state/use-answer.ts'
-import { type FormValues, InputField, optionsOf, RowButton } from './form.tsx'
+import { Checkbox, type FormValues, InputField, optionsOf, RowButton } from './form.tsx'
 import { Badge, Field, Loading, Panel } from './layout.tsx'
 import { SettingForm } from './settings-parts.tsx'
 import { ItemTable } from './table.tsx'
@@ -100,13 +100,9 @@ function AlertTable(props: {
   )
 }
 
-function Actions({
-  name,
-  isBusy,
-  send,
-  onEdit,
-}: Parameters<typeof AlertTable>[0] & { readonly name: string }) {
+function Actions(props: Parameters<typeof AlertTable>[0] & { readonly name: string }) {
   const t = useText()
+  const { name, isBusy, send, onEdit } = props
   const shared = { name, disabled: isBusy }
   return (
     <span class="buttons">
@@ -237,25 +233,20 @@ function BusinessFields(props: {
     <fieldset class="choices">
       <legend>{t('alertBusiness')}</legend>
       {kinds.map((kind) => (
-        <label key={kind}>
-          <input
-            type="checkbox"
-            name="kinds"
-            value={kind}
-            onChange={({ currentTarget }) =>
-              onChoose(
-                currentTarget.checked ? [...chosen, kind] : chosen.filter((one) => one !== kind),
-              )
-            }
-          />
-          <span>{t(`${kind}Alert`)}</span>
-        </label>
+        <Checkbox
+          key={kind}
+          text={t(`${kind}Alert`)}
+          name="kinds"
+          value={kind}
+          onChange={() =>
+            onChoose(
+              chosen.includes(kind) ? chosen.filter((one) => one !== kind) : [...chosen, kind],
+            )
+          }
+        />
       ))}
       {isRobot && chosen.length > 0 && (
-        <label>
-          <input type="checkbox" name="showsAmounts" value="yes" />
-          <span>{t('alertShowsAmounts')}</span>
-        </label>
+        <Checkbox text={t('alertShowsAmounts')} name="showsAmounts" value="yes" />
       )}
     </fieldset>
   )
@@ -270,30 +261,20 @@ function KindFields(props: { readonly kinds: readonly StateKind[] }) {
         <legend>{t('alertKinds')}</legend>
         {STATE_KINDS.map((kind) => {
           const isPossible = props.kinds.includes(kind)
-          return (
-            <label key={kind}>
-              <input
-                type="checkbox"
-                name="kinds"
-                value={kind}
-                defaultChecked={isPossible}
-                disabled={!isPossible}
-              />
-              <span>
-                {t(`${kind}Alert`)} {!isPossible && <small>{t('alertNeedsFolder')}</small>}
-              </span>
-            </label>
+          const text = (
+            <>
+              {t(`${kind}Alert`)} {!isPossible && <small>{t('alertNeedsFolder')}</small>}
+            </>
           )
+          const state = { defaultChecked: isPossible, disabled: !isPossible }
+          return <Checkbox key={kind} text={text} name="kinds" value={kind} {...state} />
         })}
-        <label>
-          <input
-            type="checkbox"
-            name="kinds"
-            value="event"
-            onChange={({ currentTarget }) => setHasEvent(currentTarget.checked)}
-          />
-          <span>{t('eventAlert')}</span>
-        </label>
+        <Checkbox
+          text={t('eventAlert')}
+          name="kinds"
+          value="event"
+          onChange={({ currentTarget }) => setHasEvent(currentTarget.checked)}
+        />
       </fieldset>
       {hasEvent && (
         <>

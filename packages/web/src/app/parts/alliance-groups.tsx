@@ -20,7 +20,7 @@ import { OnlyFor, useHasRole } from '../state/role.tsx'
 import { linkTo, useRoute } from '../state/route.ts'
 import { ChainNodes, PROTECTIONS } from './alliance-chain.tsx'
 import { type AlliancePartProps, OnlyForVoters, useDecisions } from './alliance-part.tsx'
-import { Form, type FormValues, InputField, optionsOf, TaskButton } from './form.tsx'
+import { Checkbox, Form, type FormValues, InputField, optionsOf, TaskButton } from './form.tsx'
 import { Badge, Facts, Field, Panel } from './layout.tsx'
 import { LeaveButton } from './leave-group.tsx'
 import { MemberKind } from './member-kind.tsx'
@@ -291,16 +291,12 @@ function ExtensionFields({ isClosed }: { readonly isClosed: boolean }) {
       )}
       {isClosed && (
         <div class="choices">
-          <label>
-            <input name="business" type="checkbox" defaultChecked /> {t('businessGroup')}
-          </label>
+          <Checkbox text={t('businessGroup')} name="business" defaultChecked />
         </div>
       )}
       <div class="choices">
         {optionalExtensions().map((one) => (
-          <label key={one}>
-            <input name={one} type="checkbox" /> {t(one)}
-          </label>
+          <Checkbox key={one} text={t(one)} name={one} />
         ))}
       </div>
     </>

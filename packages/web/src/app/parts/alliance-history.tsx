@@ -1,12 +1,11 @@
 import { type AllianceView, type HistoryEvent, historyText } from '@bcos-ts/alliance/internal'
-import { useState } from 'preact/hooks'
 import { alliance } from '../net/alliance.ts'
 import { useFormats, useLanguage, useText } from '../state/language.ts'
 import { linkTo } from '../state/route.ts'
 import { useRepeatedAnswer } from '../state/use-answer.ts'
 import { HISTORY_ZH } from '../texts/alliance.ts'
 import { Loading, Panel } from './layout.tsx'
-import { ItemTable, Pager } from './table.tsx'
+import { CursorPager, ItemTable, useCursors } from './table.tsx'
 
 const REFRESH_MS = 10_000
 const PAGE = 20
@@ -15,7 +14,9 @@ const PAGE = 20
 export function HistoryPanel({ view }: { readonly view: AllianceView }) {
   const [t, language] = [useText(), useLanguage()]
   const { time, number } = useFormats()
-  const [page, setPage] = useState(0)
+  const paging = useCursors<number>()
+  const first = paging.cursor ?? 0
+  const end = first + PAGE
   const names = view.members.map(({ displayName }) => displayName).join()
   const inputs = [view.version, view.invitations.length, names]
   const { value, error } = useRepeatedAnswer(() => alliance.history(), inputs, REFRESH_MS)
@@ -36,7 +37,7 @@ export function HistoryPanel({ view }: { readonly view: AllianceView }) {
       {value !== undefined && (
         <ItemTable
           label={t('allianceHistory')}
-          items={events.slice(page * PAGE, (page + 1) * PAGE)}
+          items={events.slice(first, end)}
           columns={[
             [t('time'), (event) => time(event.timeMs)],
             [t('event'), (event) => <span class="long">{sentence(event)}</span>],
@@ -53,12 +54,10 @@ export function HistoryPanel({ view }: { readonly view: AllianceView }) {
           ]}
         />
       )}
-      <Pager
+      <CursorPager
         label={t('historyPages')}
-        hasPrevious={page > 0}
-        hasNext={(page + 1) * PAGE < events.length}
-        onMove={(step) => setPage(page + step)}
-        text={t('pageNumber', { n: page + 1 })}
+        paging={paging}
+        next={end < events.length ? end : null}
       />
     </Panel>
   )

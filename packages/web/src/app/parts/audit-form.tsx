@@ -1,7 +1,3 @@
-/**
- * The conditions of an audit. It offers the contracts, events and arguments that the group knows.
- * @module
- */
 import { useState } from 'preact/hooks'
 import { useChain } from '../state/chain.ts'
 import { useContract } from '../state/contracts.ts'
@@ -9,6 +5,11 @@ import { auditOf } from '../state/index-pages.ts'
 import { useText } from '../state/language.ts'
 import { organisationsOf } from '../state/names.ts'
 import { useAnswer } from '../state/use-answer.ts'
+/**
+ * The conditions of an audit. It offers the contracts, events and arguments that the group knows.
+ * @module
+ */
+import { Form, optionsOf } from './form.tsx'
 import { Field } from './layout.tsx'
 
 /** The conditions as they are typed, by name. */
@@ -45,14 +46,7 @@ export function AuditForm(props: {
       : []
   const zone = new Intl.DateTimeFormat().resolvedOptions().timeZone
   return (
-    <form
-      class="audit"
-      aria-label={t('auditConditions')}
-      onSubmit={(event) => {
-        event.preventDefault()
-        onSend(fields)
-      }}
-    >
+    <Form class="audit" aria-label={t('auditConditions')} onSend={() => onSend(fields)}>
       {select(
         'organisation',
         t('organisation'),
@@ -75,7 +69,7 @@ export function AuditForm(props: {
       <button type="submit" class="main">
         {t('find')}
       </button>
-    </form>
+    </Form>
   )
 }
 
@@ -154,7 +148,8 @@ function controlsOf(
       clears?: readonly string[],
     ) => {
       const value = fields[name] ?? ''
-      const all = choices.some(([one]) => one === value) ? choices : [...choices, [value, value]]
+      const texts = new Map(choices)
+      if (!texts.has(value)) texts.set(value, value)
       return (
         <Field label={label}>
           <select
@@ -162,11 +157,7 @@ function controlsOf(
             value={value}
             onChange={({ currentTarget }) => set(name, currentTarget.value, clears)}
           >
-            {all.map(([one, text]) => (
-              <option key={one} value={one}>
-                {text}
-              </option>
-            ))}
+            {optionsOf([...texts.keys()], (one) => texts.get(one) ?? one)}
           </select>
         </Field>
       )

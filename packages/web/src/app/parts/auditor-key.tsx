@@ -63,7 +63,7 @@ export function AuditorKey() {
   if (assets === undefined || assets.items.length === 0) return null
   if (key !== undefined) return <UnlockBar />
   const load = async (values: FormValues): Promise<void> => {
-    const file = { key: (await values.file('key')) ?? utf8(''), password: values.text('password') }
+    const file = { key: (await values.bytes('key')) ?? utf8(''), password: values.text('password') }
     try {
       // Shows a wrong password here, and not in the list.
       await readHidden(

@@ -1,4 +1,4 @@
-import type { ComponentChildren, InputHTMLAttributes } from 'preact'
+import type { ComponentChildren, ComponentProps, InputHTMLAttributes } from 'preact'
 import { Field } from './layout.tsx'
 
 /** What the user has typed into a form. */
@@ -9,32 +9,28 @@ export interface FormValues {
   readonly texts: (name: string) => readonly string[]
   /** All fields by their names, for a form that is passed on as it is. */
   readonly fields: Readonly<Record<string, FormDataEntryValue>>
+  readonly file: (name: string) => File | undefined
   /** The content of a chosen file. */
-  readonly file: (name: string) => Promise<Uint8Array | undefined>
+  readonly bytes: (name: string) => Promise<Uint8Array | undefined>
   readonly clear: () => void
 }
 
 /** A form that is handled by the page instead of sent. */
-export function Form(props: {
-  readonly class: 'row' | 'stack' | 'search'
-  readonly role?: 'search'
-  readonly 'aria-label'?: string
+export function Form({
+  onSend,
+  ...others
+}: Omit<ComponentProps<'form'>, 'onSubmit'> & {
+  readonly class: 'row' | 'stack' | 'search' | 'audit'
   readonly onSend: (values: FormValues) => void | Promise<void>
-  readonly onReset?: () => void
-  readonly children: ComponentChildren
 }) {
-  const { onSend, onReset, children, ...others } = props
   return (
     <form
       {...others}
-      onReset={onReset}
       onSubmit={(event) => {
         event.preventDefault()
         void onSend(valuesOf(event.currentTarget))
       }}
-    >
-      {children}
-    </form>
+    />
   )
 }
 
@@ -42,14 +38,20 @@ function valuesOf(form: HTMLFormElement): FormValues {
   const data = new FormData(form)
   const texts = (name: string): readonly string[] =>
     data.getAll(name).filter((value) => typeof value === 'string')
-  const file = async (name: string): Promise<Uint8Array | undefined> => {
+  const file = (name: string): File | undefined => {
     const value = data.get(name)
-    return value instanceof File && value.name !== ''
-      ? new Uint8Array(await value.arrayBuffer())
-      : undefined
+    return value instanceof File && value.name !== '' ? value : undefined
   }
+  const bytes = async (name: string) => file(name)?.bytes()
   const fields = Object.fromEntries(data)
-  return { text: (name) => texts(name)[0] ?? '', texts, fields, file, clear: () => form.reset() }
+  return {
+    text: (name) => texts(name)[0] ?? '',
+    texts,
+    fields,
+    file,
+    bytes,
+    clear: () => form.reset(),
+  }
 }
 
 /** An input with its label. The browser suggests no earlier texts for it, unless `autoComplete` asks for them. */
@@ -62,6 +64,19 @@ export function InputField({
     <Field label={label} hint={hint}>
       <input autoComplete={input.type === undefined ? 'off' : undefined} {...input} />
     </Field>
+  )
+}
+
+/** A checkbox with its text. */
+export function Checkbox({
+  text,
+  ...input
+}: Omit<InputHTMLAttributes, 'type' | 'role'> & { readonly text: ComponentChildren }) {
+  return (
+    <label>
+      <input type="checkbox" {...input} />
+      <span>{text}</span>
+    </label>
   )
 }
 

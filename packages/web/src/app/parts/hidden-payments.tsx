@@ -9,20 +9,20 @@ import {
   HIDDEN_ADDRESS,
   type HiddenAnswer,
   type HiddenQuestion,
+  type KeyFile,
   readHidden,
 } from '../hidden/read-hidden.ts'
 import { useChain } from '../state/chain.ts'
 import { csvHead, csvLine } from '../state/csv.ts'
 import { download } from '../state/download.ts'
 import { useText } from '../state/language.ts'
-import { linkTo } from '../state/route.ts'
 import { useReader } from '../state/signer.tsx'
-import { type KeyFile, useUnlock } from '../state/unlock.tsx'
+import { useUnlock } from '../state/unlock.tsx'
 import { Amount } from './chain-lists.tsx'
 import { Form, type FormValues, InputField } from './form.tsx'
 import { Badge, Field, Loading, Panel } from './layout.tsx'
 import { FilePasswordField } from './password-fields.tsx'
-import { AddressLink, BlockLink } from './references.tsx'
+import { AddressLink, BlockLink, PageLink } from './references.tsx'
 import { ItemTable, usePages } from './table.tsx'
 
 const PAGE = 100
@@ -64,7 +64,7 @@ function Detail({ record }: { readonly record: Listed }) {
 /** For a successful transaction with hidden payments. Nothing for any other. */
 export function HiddenPaymentsOf({ receipt }: { readonly receipt: TransactionReceipt }) {
   const t = useText()
-  const { groupId, suite } = useChain()
+  const { suite } = useChain()
   const { blockNumber, status, to } = receipt
   const logs = receipt.logs.filter(({ address }) => address === HIDDEN_ADDRESS)
   // Payments of version 1 have no log.
@@ -76,10 +76,7 @@ export function HiddenPaymentsOf({ receipt }: { readonly receipt: TransactionRec
   if (status !== 0 || (logs.length === 0 && input === undefined)) return null
   const question = { blockNumber, input, logs }
   return (
-    <Panel
-      title={t('hiddenPayments')}
-      actions={<a href={linkTo(groupId, 'hidden')}>{t('hiddenAll')}</a>}
-    >
+    <Panel title={t('hiddenPayments')} actions={<PageLink to="hidden" text={t('hiddenAll')} />}>
       <HiddenReader questionOf={() => question} question={question} />
     </Panel>
   )
@@ -146,7 +143,7 @@ function HiddenReader(props: {
     else if (props.question !== undefined && answer === undefined) void ask(loaded, props.question)
   }, [loaded])
   const read = async (values: FormValues): Promise<void> => {
-    const chosen = await values.file('key')
+    const chosen = await values.bytes('key')
     const file = chosen === undefined ? loaded : { key: chosen, password: values.text('password') }
     if (file !== undefined) await ask(file, props.questionOf(values))
   }

@@ -226,9 +226,9 @@ async function run(
     seenNotice,
     time: { nowMs: systemClock.nowMs(), blockMs: Number(timestamp) },
     texts: Object.fromEntries(ACTS[act].map((field) => [field, values.text(field).trim()])),
-    file: await values.file('file'),
+    file: await values.bytes('file'),
   }
-  const key = (await values.file('key')) ?? utf8('')
+  const key = (await values.bytes('key')) ?? utf8('')
   const job = { key, password: values.text('password'), suite: suite.name, question }
   const { done } = await readHidden({ client, account }, job)
   if (done?.answer !== undefined) download(new Blob([done.answer]), `${act}.txt`)

@@ -1,4 +1,5 @@
 import { fromUtf8, isBcosError, messageOf, utf8 } from '@bcos-ts/common/internal'
+import type { SuiteName } from '@bcos-ts/crypto'
 import { accountOf } from '@bcos-ts/sdk'
 import { useState } from 'preact/hooks'
 import { useChain } from '../state/chain.ts'
@@ -65,13 +66,10 @@ export function NewKeyForm() {
 }
 
 /** The key of the chosen file or of the typed text, or else a new one. */
-async function secretOf(
-  { text, file }: FormValues,
-  suite: 'standard' | 'guomi',
-): Promise<Uint8Array> {
-  const typed = text('secret').trim()
-  const bytes = (await file('file')) ?? (typed === '' ? undefined : utf8(typed))
+async function secretOf(values: FormValues, suite: SuiteName): Promise<Uint8Array> {
+  const typed = values.text('secret').trim()
+  const bytes = (await values.bytes('file')) ?? (typed === '' ? undefined : utf8(typed))
   if (bytes === undefined) return crypto.getRandomValues(new Uint8Array(SECRET_BYTES))
   const { readKeyFile } = await import('../state/key-files.ts')
-  return readKeyFile(bytes, text('filePassword'), suite)
+  return readKeyFile(bytes, values.text('filePassword'), suite)
 }

@@ -19,10 +19,22 @@ export function shortText(text: string): string {
   return text.length <= HEAD + TAIL + 1 ? text : `${text.slice(0, HEAD)}…${text.slice(-TAIL)}`
 }
 
+/** A link to a page of the selected group. Its text cannot change the direction of the text around it. */
+export function PageLink(props: {
+  readonly to: string | readonly [page: string, ...args: (string | number)[]]
+  readonly text: string
+  readonly class?: string
+}) {
+  const [page, ...args] = typeof props.to === 'string' ? [props.to] : props.to
+  return (
+    <a class={props.class} href={linkTo(useChain().groupId, page, ...args)}>
+      <bdi>{props.text}</bdi>
+    </a>
+  )
+}
+
 export function BlockLink({ number }: { readonly number: number }) {
-  const { groupId } = useChain()
-  const { number: format } = useFormats()
-  return <a href={linkTo(groupId, 'block', number)}>{format(number)}</a>
+  return <PageLink to={['block', number]} text={useFormats().number(number)} />
 }
 
 export function TransactionLink({
@@ -89,6 +101,12 @@ export function NodeLabel({ nodeId }: { readonly nodeId: string | undefined }) {
   )
 }
 
+/** It is `false` without nodes, so that `Facts` leaves it out. */
+export function nodeList(nodeIds: readonly (string | undefined)[]) {
+  const labels = nodeIds.map((nodeId) => <NodeLabel key={nodeId} nodeId={nodeId} />)
+  return labels.length > 0 && <span class="list">{labels}</span>
+}
+
 export function Dot({ colour }: { readonly colour: string }) {
   return (
     <svg viewBox="0 0 10 10" aria-hidden="true">
@@ -107,23 +125,30 @@ export function useAccountName(address: string): string | undefined {
   return nodeId && t('accountOfNode', { name: nodeName(chain, nodeId) })
 }
 
+/** Browsers offer the clipboard only to pages of this machine and over HTTPS. Elsewhere this button is absent. */
+export function CopyButton(props: {
+  readonly label: string
+  readonly textOf: () => string
+  readonly class?: string
+}) {
+  const t = useText()
+  const [isCopied, setCopied] = useState(false)
+  if (!isSecureContext) return null
+  const copy = () => navigator.clipboard.writeText(props.textOf()).then(() => setCopied(true))
+  return (
+    <button type="button" class={props.class} onClick={() => void copy()}>
+      {isCopied ? t('copied') : props.label}
+    </button>
+  )
+}
+
 /** A text that can be copied completely. */
 export function Copyable({ text }: { readonly text: string }) {
   const t = useText()
-  const [isCopied, setCopied] = useState(false)
-  const copy = async (): Promise<void> => {
-    await navigator.clipboard.writeText(text)
-    setCopied(true)
-  }
   return (
     <span class="copyable">
       <span class="code">{text}</span>
-      {/* Browsers offer the clipboard only to pages of this machine and over HTTPS. */}
-      {isSecureContext && (
-        <button type="button" class="small" onClick={() => void copy()}>
-          {isCopied ? t('copied') : t('copy')}
-        </button>
-      )}
+      <CopyButton label={t('copy')} textOf={() => text} class="small" />
     </span>
   )
 }

@@ -3,12 +3,12 @@ import { useChain } from '../state/chain.ts'
 import { canKeepKeys, openKey, storedKeys } from '../state/keys.ts'
 import { type TextName, useText } from '../state/language.ts'
 import { accountName } from '../state/names.ts'
-import { linkTo } from '../state/route.ts'
 import { useSigner } from '../state/signer.tsx'
 import { CloseButton, Dialog } from './business/dialog.tsx'
 import { Form, type FormValues } from './form.tsx'
 import { Field } from './layout.tsx'
 import { NewKeyForm } from './new-key-form.tsx'
+import { PageLink } from './references.tsx'
 
 /** Opens a stored key for a signature, or creates the first one. */
 export function SignerDialog() {
@@ -31,7 +31,7 @@ export function SignerDialog() {
 function OpenKeyForm() {
   const t = useText()
   const chain = useChain()
-  const { suite, groupId } = chain
+  const { suite } = chain
   const signer = useSigner()
   const keys = storedKeys(suite.name)
   const [problem, setProblem] = useState<TextName>()
@@ -59,7 +59,7 @@ function OpenKeyForm() {
         {problem !== undefined && t(problem)}
       </p>
       <p>
-        <a href={linkTo(groupId, 'accounts')}>{t('manageKeys')}</a>
+        <PageLink to="accounts" text={t('manageKeys')} />
       </p>
       <button type="submit" class="main">
         {t('open')}

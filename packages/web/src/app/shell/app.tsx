@@ -1,4 +1,4 @@
-import { useCallback, useEffect, useMemo, useState } from 'preact/hooks'
+import { useEffect, useMemo, useState } from 'preact/hooks'
 import type { SessionAnswer } from '../../server/login.ts'
 import { askServer, callServer } from '../net/server.ts'
 import { Loading } from '../parts/layout.tsx'
@@ -26,18 +26,11 @@ export function App({ token }: { readonly token: string | undefined }) {
   useEffect(() => {
     document.documentElement.lang = language === 'zh' ? 'zh-CN' : 'en'
   }, [language])
-  const open = useCallback((isRefused: boolean) => {
-    stageOf(isRefused).then(setStage, (error: unknown) => setStage({ type: 'starting', error }))
-  }, [])
-  useEffect(() => {
-    if (token === undefined) open(false)
-    else {
-      askServer('login', { token }).then(
-        ({ status }) => open(status !== OK),
-        (error: unknown) => setStage({ type: 'starting', error }),
-      )
-    }
-  }, [])
+  const open = (linkToken?: string): void =>
+    void stageOf(linkToken).then(setStage, (error: unknown) =>
+      setStage({ type: 'starting', error }),
+    )
+  useEffect(() => open(token), [])
   useEffect(() => {
     if (stage.type !== 'open') return undefined
     const follow = (next: Stage): void => {
@@ -46,7 +39,7 @@ export function App({ token }: { readonly token: string | undefined }) {
     }
     // The pages report a console that does not answer.
     const timer = setInterval(
-      () => document.hidden || void stageOf(false).then(follow, () => {}),
+      () => document.hidden || void stageOf().then(follow, () => {}),
       SESSION_MS,
     )
     return () => clearInterval(timer)
@@ -58,18 +51,20 @@ export function App({ token }: { readonly token: string | undefined }) {
   return (
     <WordingContext.Provider value={wording}>
       {stage.type === 'starting' && <Loading error={stage.error} />}
-      {stage.type === 'login' && <LoginPage {...stage} onOpen={() => open(false)} />}
+      {stage.type === 'login' && <LoginPage {...stage} onOpen={() => open()} />}
       {'session' in stage && (
         <SessionContext.Provider value={stage.session}>
-          {stage.type === 'new' && <SetupPage onEnd={() => open(false)} />}
-          {stage.type === 'open' && <Console onLanguage={choose} onLoggedOut={() => open(false)} />}
+          {stage.type === 'new' && <SetupPage onEnd={() => open()} />}
+          {stage.type === 'open' && <Console onLanguage={choose} onLoggedOut={() => open()} />}
         </SessionContext.Provider>
       )}
     </WordingContext.Provider>
   )
 }
 
-async function stageOf(isRefused: boolean): Promise<Stage> {
+/** With the token of a link, it first logs in. */
+async function stageOf(token?: string): Promise<Stage> {
+  const isRefused = token !== undefined && (await askServer('login', { token })).status !== OK
   const offer = await callServer<SessionAnswer>('session')
   const { user, role, isNew } = offer
   if (user === null || role === null) return { type: 'login', offer, isRefused }

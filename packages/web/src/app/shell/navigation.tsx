@@ -28,18 +28,10 @@ import { useApprovals, useHasRight } from '../state/service.ts'
 import { useSession } from '../state/session.ts'
 import { Icon, type IconName } from './icons.tsx'
 
-const SECTIONS = [
-  'sectionBusiness',
-  'sectionMembership',
-  'sectionApplications',
-  'sectionOperations',
-] as const
-
 interface Page {
   readonly view: ComponentType<PageProps>
   /** Name in the navigation. Pages without one are reached from others. */
   readonly title?: IconName
-  readonly section?: (typeof SECTIONS)[number]
   /** The entry of the navigation to which a page without a title belongs. */
   readonly parent?: string
   /** What the node or the user must have for the page to exist. */
@@ -54,56 +46,39 @@ function pagesOf<TName extends string>(load: () => Promise<Record<TName, Page['v
 const administration = pagesOf(() => import('../pages/administration-pages.ts'))
 const business = pagesOf(() => import('../pages/business-pages.ts'))
 const lists = pagesOf(() => import('../pages/list-pages.ts'))
-const AlliancePage = administration('AlliancePage')
-const BatchPage = lists('BatchPage')
-const DeskPage = business('DeskPage')
-const HiddenPage = onDemand(async () => (await import('../pages/hidden.tsx')).HiddenPage)
-const ListPage = lists('ListPage')
-const PasswordPage = administration('PasswordPage')
-const PerformancePage = administration('PerformancePage')
-const ProblemsPage = onDemand(async () => (await import('../pages/problems.tsx')).ProblemsPage)
-const ReviewPage = business('ReviewPage')
-const RulesPage = business('RulesPage')
-const SettingsPage = administration('SettingsPage')
-const StatementPage = business('StatementPage')
-const UpkeepPage = business('UpkeepPage')
+const hidden = pagesOf(() => import('../pages/hidden.tsx'))
+const problems = pagesOf(() => import('../pages/problems.tsx'))
 
-/** All pages by the word in their address. A new page needs only a line here. */
+/** All pages by the word in their address. A new page needs a line here. One with a title also needs its place in `SECTIONS`. */
 const PAGES: Readonly<Record<string, Page>> = {
-  overview: { view: OverviewPage, title: 'overview', section: 'sectionBusiness' },
-  desk: { view: DeskPage, title: 'desk', section: 'sectionBusiness', needs: 'pay' },
-  review: { view: ReviewPage, title: 'review', needs: 'read' },
-  tokens: { view: TokensPage, title: 'assets', section: 'sectionBusiness' },
-  transactions: { view: TransactionsPage, title: 'transactions', section: 'sectionBusiness' },
-  documents: { view: DocumentsPage, title: 'documentsPage', section: 'sectionBusiness' },
-  audit: { view: AuditPage, title: 'audit', section: 'sectionBusiness' },
-  rules: { view: RulesPage, title: 'assetsAndRule', section: 'sectionBusiness', needs: 'manage' },
-  inbox: { view: InboxPage, title: 'inbox', section: 'sectionMembership', needs: 'alliance' },
-  alliance: {
-    view: AlliancePage,
-    title: 'alliance',
-    section: 'sectionMembership',
-    needs: 'alliance',
-  },
-  accounts: { view: AccountsPage, title: 'accounts', section: 'sectionMembership' },
-  contracts: { view: ContractsPage, title: 'contracts', section: 'sectionApplications' },
-  tables: { view: TablesPage, title: 'tables', section: 'sectionApplications' },
-  blocks: { view: BlocksPage, title: 'blocks', section: 'sectionOperations' },
-  nodes: { view: NodesPage, title: 'nodes', section: 'sectionOperations' },
-  performance: { view: PerformancePage, title: 'performance', section: 'sectionOperations' },
-  problems: { view: ProblemsPage, title: 'problems', section: 'sectionOperations' },
-  upkeep: { view: UpkeepPage, title: 'upkeep', section: 'sectionOperations', needs: 'operator' },
+  overview: { view: OverviewPage, title: 'overview' },
+  desk: { view: business('DeskPage'), title: 'desk', needs: 'pay' },
+  review: { view: business('ReviewPage'), title: 'review', needs: 'read' },
+  tokens: { view: TokensPage, title: 'assets' },
+  transactions: { view: TransactionsPage, title: 'transactions' },
+  documents: { view: DocumentsPage, title: 'documentsPage' },
+  audit: { view: AuditPage, title: 'audit' },
+  rules: { view: business('RulesPage'), title: 'assetsAndRule', needs: 'manage' },
+  inbox: { view: InboxPage, title: 'inbox', needs: 'alliance' },
+  alliance: { view: administration('AlliancePage'), title: 'alliance', needs: 'alliance' },
+  accounts: { view: AccountsPage, title: 'accounts' },
+  contracts: { view: ContractsPage, title: 'contracts' },
+  tables: { view: TablesPage, title: 'tables' },
+  blocks: { view: BlocksPage, title: 'blocks' },
+  nodes: { view: NodesPage, title: 'nodes' },
+  performance: { view: administration('PerformancePage'), title: 'performance' },
+  problems: { view: problems('ProblemsPage'), title: 'problems' },
+  upkeep: { view: business('UpkeepPage'), title: 'upkeep', needs: 'operator' },
   settings: {
-    view: SettingsPage,
+    view: administration('SettingsPage'),
     title: 'consoleSettings',
-    section: 'sectionOperations',
     needs: 'administrator',
   },
-  password: { view: PasswordPage, parent: 'settings' },
-  list: { view: ListPage, parent: 'desk', needs: 'pay' },
-  batch: { view: BatchPage, parent: 'desk', needs: 'read' },
-  statement: { view: StatementPage, parent: 'tokens', needs: 'read' },
-  hidden: { view: HiddenPage, parent: 'tokens' },
+  password: { view: administration('PasswordPage'), parent: 'settings' },
+  list: { view: lists('ListPage'), parent: 'desk', needs: 'pay' },
+  batch: { view: lists('BatchPage'), parent: 'desk', needs: 'read' },
+  statement: { view: business('StatementPage'), parent: 'tokens', needs: 'read' },
+  hidden: { view: hidden('HiddenPage'), parent: 'tokens' },
   block: { view: BlockPage, parent: 'blocks' },
   transaction: { view: TransactionPage, parent: 'transactions' },
   address: { view: AddressPage, parent: 'transactions' },
@@ -116,6 +91,17 @@ const PAGES: Readonly<Record<string, Page>> = {
 function pageOf(name: string): Page | undefined {
   return Object.hasOwn(PAGES, name) ? PAGES[name] : undefined
 }
+
+/** The whole menu. */
+const SECTIONS = [
+  [
+    'sectionBusiness',
+    ['overview', 'desk', 'tokens', 'transactions', 'documents', 'audit', 'rules'],
+  ],
+  ['sectionMembership', ['inbox', 'alliance', 'accounts']],
+  ['sectionApplications', ['contracts', 'tables']],
+  ['sectionOperations', ['blocks', 'nodes', 'performance', 'problems', 'upkeep', 'settings']],
+] as const
 
 /** The short menus. The other roles have all pages, in sections. The first page that exists opens first. */
 const MENUS: Readonly<Partial<Record<WebRole, readonly string[]>>> = {
@@ -200,14 +186,10 @@ export function Navigation({ route }: { readonly route: Route }) {
       </button>
       <div class="sections">
         {menu === undefined ? (
-          SECTIONS.map((section) => (
+          SECTIONS.map(([section, names]) => (
             <div key={section}>
               <p id={section}>{t(section)}</p>
-              <ul aria-labelledby={section}>
-                {Object.entries(PAGES).map(
-                  ([name, page]) => page.section === section && entry(name),
-                )}
-              </ul>
+              <ul aria-labelledby={section}>{names.map(entry)}</ul>
             </div>
           ))
         ) : (

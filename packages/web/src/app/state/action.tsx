@@ -24,7 +24,7 @@ export interface Task {
   readonly isBusy: boolean
   readonly outcome: Outcome | undefined
   /** `work` returns what to show, unless that is only "Done". */
-  run(work: () => Promise<Outcome | void>): Promise<void>
+  readonly run: (work: () => Promise<Outcome | void>) => Promise<void>
   clear(): void
 }
 
@@ -133,6 +133,10 @@ export function outcomeOf(
     : { isGood: true, text: success }
 }
 
+function OutcomeNotice({ outcome }: Pick<Task, 'outcome'>) {
+  return outcome && <p class={`notice ${outcome.isGood ? 'good' : 'bad'}`}>{outcome.text}</p>
+}
+
 /** A place that screen readers read when something appears in it. */
 export function OutcomeText({ action }: { readonly action: Pick<Task, 'isBusy' | 'outcome'> }) {
   const t = useText()
@@ -140,9 +144,7 @@ export function OutcomeText({ action }: { readonly action: Pick<Task, 'isBusy' |
   return (
     <div role="status" class="outcome">
       {isBusy && <p class="empty">{t('waitingForBlock')}</p>}
-      {outcome !== undefined && (
-        <p class={`notice ${outcome.isGood ? 'good' : 'bad'}`}>{outcome.text}</p>
-      )}
+      <OutcomeNotice outcome={outcome} />
       {outcome?.again !== undefined && (
         <button type="button" onClick={() => void outcome.again?.()}>
           {t('sendAgainSafely')}
@@ -156,9 +158,7 @@ export function OutcomeText({ action }: { readonly action: Pick<Task, 'isBusy' |
 export function TaskOutcome({ task: { outcome } }: { readonly task: Pick<Task, 'outcome'> }) {
   return (
     <div role="status">
-      {outcome !== undefined && (
-        <p class={`notice ${outcome.isGood ? 'good' : 'bad'}`}>{outcome.text}</p>
-      )}
+      <OutcomeNotice outcome={outcome} />
     </div>
   )
 }

@@ -4,7 +4,7 @@
  */
 import { type Clock, monotonicClock } from '@bcos-ts/common/internal'
 import { type DecodedAbiValue, TOKEN_ABIS } from '@bcos-ts/protocol/internal/abi'
-import type { ContractRegistration, TokenStandard } from '@bcos-ts/protocol/internal/ports'
+import type { ContractRegistration } from '@bcos-ts/protocol/internal/ports'
 import type { AnyAbi, Client } from '@bcos-ts/sdk'
 import { useEffect, useState } from 'preact/hooks'
 import { type Chain, useChain } from './chain.ts'
@@ -27,7 +27,6 @@ export interface KnownContract {
   /** Where the name and the ABI come from. */
   readonly origin: 'native' | 'registered' | 'browser' | 'token'
   readonly registration?: ContractRegistration | undefined
-  readonly standard?: TokenStandard | undefined
 }
 
 interface Entry {
@@ -111,13 +110,10 @@ async function lookUp(client: Client, address: string): Promise<KnownContract | 
   // The CNS accepts any address, so a member could give a name to the account of another.
   const isContract = async () => creation !== null || (await client.getCode(address)).length > 0
   if (registration !== null && abi !== null && (await isContract())) {
-    return { address, name: registration.name, abi, origin: 'registered', registration, standard }
+    return { address, name: registration.name, abi, origin: 'registered', registration }
   }
-  if (ofProxy.length > 0)
-    return { address, name: undefined, abi: ofProxy, origin: 'token', standard }
-  return (
-    standard && { address, name: undefined, abi: TOKEN_ABIS[standard], origin: 'token', standard }
-  )
+  if (ofProxy.length > 0) return { address, name: undefined, abi: ofProxy, origin: 'token' }
+  return standard && { address, name: undefined, abi: TOKEN_ABIS[standard], origin: 'token' }
 }
 
 async function nativeContract(address: string): Promise<KnownContract | undefined> {

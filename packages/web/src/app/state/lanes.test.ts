@@ -11,10 +11,10 @@ describe('the picture of lanes', () => {
       length: 3,
       unitCount: 4,
       bars: [
-        { lane: 0, at: 0, length: 2, first: 0, units: 1 },
-        { lane: 1, at: 0, length: 1, first: 1, units: 1 },
-        { lane: 1, at: 1, length: 1, first: 3, units: 1 },
-        { lane: -1, at: 2, length: 1, first: 4, units: 1 },
+        { lane: 0, at: 0, length: 2, first: 0 },
+        { lane: 1, at: 0, length: 1, first: 1 },
+        { lane: 1, at: 1, length: 1, first: 3 },
+        { lane: -1, at: 2, length: 1, first: 4 },
       ],
     })
   })

@@ -17,8 +17,6 @@ export interface LaneBar {
   readonly length: number
   /** Position in the block of the first transaction. */
   readonly first: number
-  /** Number of units. A lane with many short ones shows them as one bar. */
-  readonly units: number
 }
 
 export interface LanePicture {
@@ -28,6 +26,7 @@ export interface LanePicture {
   readonly unitCount: number
 }
 
+/** With more units, a lane shows those that follow each other as one bar. */
 const BARS_MAX = 600
 
 export function pictureOf(segments: readonly LaneSegment[], lanes: number): LanePicture {
@@ -38,7 +37,7 @@ export function pictureOf(segments: readonly LaneSegment[], lanes: number): Lane
   for (const segment of segments) {
     if (segment.units === null) {
       const length = segment.end - segment.start
-      bars.push({ lane: -1, at, length, first: segment.start, units: length })
+      bars.push({ lane: -1, at, length, first: segment.start })
       at += length
       unitCount += length
       continue
@@ -54,13 +53,9 @@ export function pictureOf(segments: readonly LaneSegment[], lanes: number): Lane
         last.at + last.length === start &&
         at <= last.at
       ) {
-        bars[bars.indexOf(last)] = {
-          ...last,
-          length: last.length + unit.length,
-          units: last.units + 1,
-        }
+        bars[bars.indexOf(last)] = { ...last, length: last.length + unit.length }
       } else {
-        bars.push({ lane, at: start, length: unit.length, first: unit[0] ?? 0, units: 1 })
+        bars.push({ lane, at: start, length: unit.length, first: unit[0] ?? 0 })
       }
       loads[lane] = start + unit.length
     }

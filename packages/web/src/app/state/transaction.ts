@@ -3,6 +3,13 @@ import type { Client, MinedTransaction, TransactionReceipt } from '@bcos-ts/sdk/
 /** `to` of a creation, and `contractAddress` of a call. */
 export const NO_ADDRESS = `0x${'0'.repeat(40)}`
 
+/** The contract that a transaction has created, or else its receiver. */
+export const targetOf = ({
+  contractAddress,
+  to,
+}: Record<'contractAddress' | 'to', string>): string =>
+  contractAddress === NO_ADDRESS ? to : contractAddress
+
 export interface FoundTransaction {
   readonly transaction: MinedTransaction
   readonly receipt: TransactionReceipt

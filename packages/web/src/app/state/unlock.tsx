@@ -7,18 +7,12 @@ import { type Client, everyItem } from '@bcos-ts/sdk'
 import { withHiddenAmounts } from '@bcos-ts/sdk/audit'
 import { type ComponentChildren, createContext } from 'preact'
 import { useContext, useEffect, useMemo, useState } from 'preact/hooks'
-import { readHidden } from '../hidden/read-hidden.ts'
+import { type KeyFile, readHidden } from '../hidden/read-hidden.ts'
 import { readAllPages, readService } from '../net/service.ts'
 import { useChain } from './chain.ts'
 import { useHasRight } from './service.ts'
 import { useSession } from './session.ts'
 import { useReader } from './signer.tsx'
-
-/** It stays in memory, and only a worker opens it. */
-export interface KeyFile {
-  readonly key: Uint8Array
-  readonly password: string
-}
 
 /** The service reads with the keys of the organisation. */
 type Key = 'service' | KeyFile

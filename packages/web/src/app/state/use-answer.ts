@@ -9,16 +9,10 @@ export interface Answer<T> {
   readonly reload: () => void
 }
 
-interface State<T> {
-  readonly value: T | undefined
-  readonly error: unknown
-  readonly isLoading: boolean
-}
-
 /** Loads data, and again whenever one of the inputs changes. */
 export function useAnswer<T>(load: () => Promise<T>, inputs: readonly unknown[]): Answer<T> {
   const [turn, setTurn] = useState(0)
-  const [state, setState] = useState<State<T>>({
+  const [state, setState] = useState<Omit<Answer<T>, 'reload'>>({
     value: undefined,
     error: undefined,
     isLoading: true,

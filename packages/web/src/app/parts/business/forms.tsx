@@ -1,5 +1,4 @@
 import type { Asset, Balance, Receivable, Terms } from '@bcos-ts/service/internal'
-import { useRef } from 'preact/hooks'
 import type { Draft } from '../../net/orders.ts'
 /**
  * The forms of a clerk.
@@ -93,11 +92,10 @@ export function InvoiceForm() {
   const words = useWords()
   const { b } = words
   const { members, error } = useOtherMembers()
-  const input = useRef<HTMLInputElement>(null)
   const assets = useChoices('assets').items
   const draftOf = (values: FormValues): Draft => {
     const [{ text, texts }, owed] = [values, termsIn(words, values, assets)]
-    const [file, debtor] = [input.current?.files?.[0], text('debtor')]
+    const [file, debtor] = [values.file('file'), text('debtor')]
     const [name = '', to] = [file?.name, [...new Set([debtor, ...texts('reader')])].join(',')]
     return {
       kind: 'createReceivable',
@@ -109,9 +107,7 @@ export function InvoiceForm() {
   }
   return (
     <DraftForm {...{ draftOf, error }}>
-      <Field label={b('invoiceFile')}>
-        <input ref={input} type="file" required />
-      </Field>
+      <InputField label={b('invoiceFile')} name="file" type="file" required />
       <Choice label={b('debtor')} name="debtor" choices={members} />
       <Field label={b('invoiceNumber')} hint={b('termsHint')}>
         <input name="invoiceNumber" maxLength={64} autoComplete="off" />

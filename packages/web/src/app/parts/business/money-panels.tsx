@@ -4,12 +4,10 @@
  */
 import type { Payment } from '@bcos-ts/service/internal'
 import { groupedAmount } from '../../state/amounts.ts'
-import { useChain } from '../../state/chain.ts'
 import { useText } from '../../state/language.ts'
-import { linkTo } from '../../state/route.ts'
 import { useService } from '../../state/service.ts'
 import { filled } from '../filled.ts'
-import { Ago, TransactionLink } from '../references.tsx'
+import { Ago, PageLink, TransactionLink } from '../references.tsx'
 import { Cause } from './cause.tsx'
 import { DocumentButton } from './document.tsx'
 import { Item, ListPanel, usePaging, UserText } from './list.tsx'
@@ -20,7 +18,7 @@ export function BalancesPanel() {
   return (
     <ListPanel
       title={t('tokenBalances')}
-      actions={<a href={linkTo(useChain().groupId, 'statement')}>{t('statement')}</a>}
+      actions={<PageLink to="statement" text={t('statement')} />}
       answer={useService('balances')}
       empty={b('noBalances')}
       class="balances"

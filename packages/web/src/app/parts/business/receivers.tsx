@@ -2,7 +2,7 @@
  * Who gets the money of an operation whose terms do not say it: the owner of an invoice, or the receivers of a list.
  * @module
  */
-import type { ListRow, Operation } from '@bcos-ts/service/internal'
+import type { ListRow } from '@bcos-ts/service/internal'
 import { readAllRows } from '../../net/lists.ts'
 import { differenceOf, sumsBy } from '../../state/amounts.ts'
 import { useChain } from '../../state/chain.ts'
@@ -10,12 +10,12 @@ import { useService } from '../../state/service.ts'
 import { useAnswer } from '../../state/use-answer.ts'
 import { ItemTable } from '../table.tsx'
 import { Waiting } from './cause.tsx'
-import { useWords } from './words.ts'
+import { type Deed, useWords } from './words.ts'
 
 const NAMED_MAX = 3
 
 /** The invoice that an operation repays to the member that owns it then. */
-export const repaidInvoiceOf = ({ kind, terms }: Pick<Operation, 'kind' | 'terms'>) =>
+export const repaidInvoiceOf = ({ kind, terms }: Deed) =>
   kind === 'repayReceivable' || terms.endsInvoice === true ? terms.receivable : undefined
 
 export function PresentOwner({ receivable }: { readonly receivable: number }) {

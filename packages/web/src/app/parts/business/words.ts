@@ -80,6 +80,9 @@ export const assetText = (name: string): string => (isAddress(name) ? shortText(
 /** The account of the service that a party stands for; `undefined` for the main one. */
 export const accountOf = ({ name }: Party): string | undefined => name.split('/')[1]
 
+/** What an operation, or the draft of one, does. */
+export type Deed = Pick<Operation, 'kind' | 'terms'>
+
 /** The rows that a batch orders, with their sum in each asset. */
 export function dueText({ b, money, list }: Words, totals: readonly ListTotal[]): string {
   const due = totals.filter(({ dueRows }) => dueRows > 0)
@@ -115,10 +118,7 @@ function paymentVariantOf(terms: Terms): BusinessText | false {
 }
 
 /** The sentence of an operation of a transfer or a link, if its terms need another one than its kind has. */
-function transferVariantOf({
-  kind,
-  terms,
-}: Pick<Operation, 'kind' | 'terms'>): BusinessText | undefined {
+function transferVariantOf({ kind, terms }: Deed): BusinessText | undefined {
   const { role, payment, reason } = terms.transfer ?? {}
   if (kind === 'linkAsset') return /[1-9]/.test(terms.limit ?? '') ? undefined : 'do_unlinkAsset'
   if (role === 'delivery') return 'do_deliver'
@@ -127,10 +127,7 @@ function transferVariantOf({
 }
 
 /** The sentence of an operation, if its terms need another one than its kind has. */
-function variantOf({
-  kind,
-  terms,
-}: Pick<Operation, 'kind' | 'terms'>): BusinessText | false | undefined {
+function variantOf({ kind, terms }: Deed): BusinessText | false | undefined {
   const isRest = terms.owedAmount !== undefined
   const variants: Partial<Record<typeof kind, BusinessText | false>> = terms.isRepayment
     ? {
@@ -160,11 +157,7 @@ function transferValues({ money }: Words, terms: Terms, party: Words['party']) {
 }
 
 /** What an operation does, as an order. `party` says how exactly it names others. */
-export function operationText(
-  words: Words,
-  { kind, terms }: Pick<Operation, 'kind' | 'terms'>,
-  party = words.party,
-): string {
+export function operationText(words: Words, { kind, terms }: Deed, party = words.party): string {
   const { b, money, list } = words
   if (kind === 'setApprovalRule') return ruleText(words, terms.rule, terms.renewed)
   const { to, buyer, debtor, batch, name = batch?.name, decimals, account, contract } = terms

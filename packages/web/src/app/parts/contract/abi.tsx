@@ -3,6 +3,7 @@ import type { KnownContract } from '../../state/contracts.ts'
 import { download } from '../../state/download.ts'
 import { useText } from '../../state/language.ts'
 import { Panel } from '../layout.tsx'
+import { CopyButton } from '../references.tsx'
 
 /** The ABI as a file for other tools. */
 export function AbiPanel({
@@ -11,22 +12,13 @@ export function AbiPanel({
   readonly contract: KnownContract
 }) {
   const t = useText()
-  const [isCopied, setCopied] = useState(false)
   const [isOpen, setOpen] = useState(false)
   const json = (): string => JSON.stringify(abi, undefined, 2)
-  const copy = async (): Promise<void> => {
-    await navigator.clipboard.writeText(json())
-    setCopied(true)
-  }
   const file = `${(name ?? address).replaceAll(/[^\p{L}\p{N}_-]/gu, '_')}.abi`
   return (
     <Panel title="ABI">
       <div class="row">
-        {isSecureContext && (
-          <button type="button" onClick={() => void copy()}>
-            {t(isCopied ? 'copied' : 'copyAbi')}
-          </button>
-        )}
+        <CopyButton label={t('copyAbi')} textOf={json} />
         <button type="button" onClick={() => download(new Blob([json()]), file)}>
           {t('downloadAbi')}
         </button>

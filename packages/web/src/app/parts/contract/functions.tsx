@@ -1,10 +1,10 @@
-import { bareHex, messageOf } from '@bcos-ts/common/internal'
+import { bareHex } from '@bcos-ts/common/internal'
 import { type AbiItem, signatureOf } from '@bcos-ts/protocol/abi'
 import { errorCodeOf, outcomeOf, resultCodeMessage } from '@bcos-ts/protocol/internal'
 import { Contract, type TransactionReceipt } from '@bcos-ts/sdk'
 import { assertPayableCall } from '@bcos-ts/sdk/internal'
 import { useState } from 'preact/hooks'
-import { OutcomeText, useAction } from '../../state/action.tsx'
+import { OutcomeText, useAction, useTask } from '../../state/action.tsx'
 import { argumentsOf } from '../../state/arguments.ts'
 import { useChain } from '../../state/chain.ts'
 import { type KnownContract, valueText } from '../../state/contracts.ts'
@@ -25,29 +25,22 @@ export function FunctionPanels({ contract }: { readonly contract: KnownContract 
     (item): item is AbiItem =>
       item.type === 'function' && orNothing(() => signatureOf(item)) !== undefined,
   )
+  const panel = (title: string, items: readonly AbiItem[], FunctionForm: typeof ReadForm) => (
+    <Panel title={title}>
+      <div>
+        {items.map((item) => (
+          <FunctionForm key={signatureOf(item)} {...{ contract, item }} />
+        ))}
+      </div>
+    </Panel>
+  )
   const reading = functions.filter(isReadOnly)
   const writing = functions.filter((item) => !isReadOnly(item))
   return (
     <>
-      {reading.length > 0 && (
-        <Panel title={t('readFunctions')}>
-          <div>
-            {reading.map((item) => (
-              <ReadForm key={signatureOf(item)} contract={contract} item={item} />
-            ))}
-          </div>
-        </Panel>
-      )}
+      {reading.length > 0 && panel(t('readFunctions'), reading, ReadForm)}
       {writing.length > 0 && (
-        <OnlyForWriters>
-          <Panel title={t('writeFunctions')}>
-            <div>
-              {writing.map((item) => (
-                <WriteForm key={signatureOf(item)} contract={contract} item={item} />
-              ))}
-            </div>
-          </Panel>
-        </OnlyForWriters>
+        <OnlyForWriters>{panel(t('writeFunctions'), writing, WriteForm)}</OnlyForWriters>
       )}
     </>
   )
@@ -66,17 +59,14 @@ function ReadForm({ contract, item }: FormProps) {
   const t = useText()
   const { client } = useChain()
   const reader = useReader()
-  const [result, setResult] = useState<{ readonly isGood: boolean; readonly text: string }>()
+  const { outcome: result, run } = useTask()
   const { inputs = [], name = '' } = item
-  const read = async ({ texts }: FormValues): Promise<void> => {
-    try {
+  const read = ({ texts }: FormValues): Promise<void> =>
+    run(async () => {
       const target = new Contract(contract.address, { client, account: reader, abi: contract.abi })
       const values = await target.call(signatureOf(item), ...argumentsOf(inputs, texts('argument')))
-      setResult({ isGood: true, text: values.map(valueText).join('\n') })
-    } catch (error) {
-      setResult({ isGood: false, text: messageOf(error) })
-    }
-  }
+      return { isGood: true, text: values.map(valueText).join('\n') }
+    })
   return (
     <details class="function">
       <summary>{name}</summary>

@@ -3,10 +3,9 @@ import { useState } from 'preact/hooks'
 import { isUnknownMethod } from '../../net/node-errors.ts'
 import { useChain } from '../../state/chain.ts'
 import { useText } from '../../state/language.ts'
-import { linkTo } from '../../state/route.ts'
 import { useAnswer } from '../../state/use-answer.ts'
 import { Loading, Panel } from '../layout.tsx'
-import { Ago } from '../references.tsx'
+import { Ago, PageLink } from '../references.tsx'
 import { CursorPager, ItemTable, useCursors } from '../table.tsx'
 import { Publisher } from './origin.tsx'
 
@@ -55,7 +54,6 @@ export function PublishedList() {
 
 function ContractTable({ items }: { readonly items: readonly ContractRegistration[] }) {
   const t = useText()
-  const { groupId } = useChain()
   return (
     <ItemTable
       label={t('publishedContracts')}
@@ -65,11 +63,7 @@ function ContractTable({ items }: { readonly items: readonly ContractRegistratio
       columns={[
         [
           t('contractName'),
-          (one) => (
-            <a class="long" href={linkTo(groupId, 'contract', one.address)}>
-              <bdi>{one.name}</bdi>
-            </a>
-          ),
+          (one) => <PageLink to={['contract', one.address]} text={one.name} class="long" />,
         ],
         [t('address'), (one) => <span class="code">{one.address}</span>, 'minor'],
         [t('publishedBy'), (one) => <Publisher registration={one} />],

@@ -1,5 +1,5 @@
 import { Documents } from '@bcos-ts/sdk'
-import { useRef, useState } from 'preact/hooks'
+import { useState } from 'preact/hooks'
 import { OutcomeText, useAction } from '../../state/action.tsx'
 import { useChain } from '../../state/chain.ts'
 import { useClosedGroup } from '../../state/closed-group.ts'
@@ -7,7 +7,7 @@ import { useText } from '../../state/language.ts'
 import { accountName } from '../../state/names.ts'
 import { useAnswer } from '../../state/use-answer.ts'
 import { Form, type FormValues, InputField, TaskButton } from '../form.tsx'
-import { Field, Loading, Panel } from '../layout.tsx'
+import { Loading, Panel } from '../layout.tsx'
 
 const MEBIBYTE = 1_048_576
 const DAY_SECONDS = 86_400
@@ -41,14 +41,13 @@ export function SendPanel({ onSent }: { readonly onSent: () => void }) {
   const t = useText()
   const chain = useChain()
   const action = useAction()
-  const input = useRef<HTMLInputElement>(null)
   const [progress, onProgress] = useState(0)
   const { value: terms, error, reload } = useTerms()
   if (terms === undefined) return <Loading error={error} />
   const { regulators, others, ...space } = terms
-  const send = ({ text, texts, clear }: FormValues): Promise<void> =>
+  const send = ({ text, texts, file, clear }: FormValues): Promise<void> =>
     action.run(async (account) => {
-      const content = input.current?.files?.[0]
+      const content = file('file')
       const to =
         texts('to').length > 0 ? texts('to') : others.filter((one) => regulators.includes(one))
       if (content === undefined || to.length === 0)
@@ -70,9 +69,7 @@ export function SendPanel({ onSent }: { readonly onSent: () => void }) {
   return (
     <Panel title={t('documentSend')}>
       <Form class="stack" onSend={send}>
-        <Field label={t('documentFile')}>
-          <input ref={input} type="file" required />
-        </Field>
+        <InputField label={t('documentFile')} name="file" type="file" required />
         <div class="choices" role="group" aria-label={t('documentTo')}>
           {t('documentTo')}
           {others.map((one) => {

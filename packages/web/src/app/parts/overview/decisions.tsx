@@ -6,6 +6,7 @@ import { linkTo } from '../../state/route.ts'
 import { useApprovals, useHasRight } from '../../state/service.ts'
 import { InboxGaps, Sentence } from '../inbox-parts.tsx'
 import { Loading, Panel } from '../layout.tsx'
+import { PageLink } from '../references.tsx'
 
 const LISTED = 3
 
@@ -25,7 +26,7 @@ export function DecisionsPanel() {
     n > 0 && (
       <li>
         <span>{t(name, { n })}</span>
-        {mayPay && <a href={linkTo(groupId, 'desk')}>{t('decide')}</a>}
+        {mayPay && <PageLink to="desk" text={t('decide')} />}
       </li>
     )
   return (

@@ -4,10 +4,9 @@ import { nodeName, useChain } from '../../state/chain.ts'
 import { memberColour } from '../../state/colours.ts'
 import { participantsOf, roleName, runningGroup } from '../../state/group-state.ts'
 import { type TextName, useText } from '../../state/language.ts'
-import { linkTo } from '../../state/route.ts'
 import { useAnswer } from '../../state/use-answer.ts'
 import { Badge, Loading, Panel } from '../layout.tsx'
-import { Dot, MemberName, NodeLabel } from '../references.tsx'
+import { Dot, MemberName, NodeLabel, PageLink } from '../references.tsx'
 
 const ORDER: readonly TextName[] = ['sealer', 'writer', 'observer']
 
@@ -15,20 +14,17 @@ const ORDER: readonly TextName[] = ['sealer', 'writer', 'observer']
 export function GroupMembersPanel() {
   const t = useText()
   const chain = useChain()
-  const { groupId, hasAlliance, allianceView } = chain
+  const { hasAlliance, allianceView } = chain
   const { value: view, error } = allianceView
   if (!hasAlliance || error !== undefined) {
     return (
-      <Panel title={t('members')} actions={<a href={linkTo(groupId, 'nodes')}>{t('allNodes')}</a>}>
+      <Panel title={t('members')} actions={<PageLink to="nodes" text={t('allNodes')} />}>
         <Nodes />
       </Panel>
     )
   }
   return (
-    <Panel
-      title={t('members')}
-      actions={<a href={linkTo(groupId, 'alliance')}>{t('wholeAlliance')}</a>}
-    >
+    <Panel title={t('members')} actions={<PageLink to="alliance" text={t('wholeAlliance')} />}>
       {view === undefined ? <Loading error={undefined} /> : <Organisations view={view} />}
       {runningGroup(chain)?.needsAllSealers === true && <small>{t('needsAllSealers')}</small>}
     </Panel>

@@ -1,16 +1,16 @@
-/**
- * The input and the output of a transaction.
- * @module
- */
 import { signatureOf } from '@bcos-ts/protocol/abi'
 import { useChain } from '../../state/chain.ts'
 import { useContract } from '../../state/contracts.ts'
 import { decodeCall, decodeValues } from '../../state/decoding.ts'
 import { useText } from '../../state/language.ts'
-import { linkTo } from '../../state/route.ts'
 import { type FoundTransaction, NO_ADDRESS } from '../../state/transaction.ts'
 import { AbiOrigin } from '../contract/origin.tsx'
 import { Panel } from '../layout.tsx'
+/**
+ * The input and the output of a transaction.
+ * @module
+ */
+import { PageLink } from '../references.tsx'
 import { Bytes, ValueList } from '../values.tsx'
 
 function useCall({ transaction: { input }, receipt: { to } }: FoundTransaction) {
@@ -22,7 +22,6 @@ function useCall({ transaction: { input }, receipt: { to } }: FoundTransaction) 
 /** The called function with its arguments, and whose word that is. */
 export function InputPanel(found: FoundTransaction) {
   const t = useText()
-  const { groupId } = useChain()
   const { contract, call } = useCall(found)
   const [{ input }, { to }] = [found.transaction, found.receipt]
   if (to === NO_ADDRESS || input.length === 0) return null
@@ -33,7 +32,7 @@ export function InputPanel(found: FoundTransaction) {
           <Bytes bytes={input} />
         </p>
         <p>
-          <a href={linkTo(groupId, 'contract', to)}>{t('addAbi')}</a>
+          <PageLink to={['contract', to]} text={t('addAbi')} />
         </p>
       </Panel>
     )

@@ -1,8 +1,7 @@
 import type { TracedRow } from '@bcos-ts/protocol/internal/ports'
-import { useChain } from '../../state/chain.ts'
 import { useText } from '../../state/language.ts'
-import { linkTo } from '../../state/route.ts'
 import { Badge } from '../layout.tsx'
+import { PageLink } from '../references.tsx'
 import { ItemTable, usePages } from '../table.tsx'
 import { LongText } from '../values.tsx'
 
@@ -31,15 +30,11 @@ export function RowChanges({ rows }: { readonly rows: readonly TracedRow[] }) {
 
 function Place({ row: { table, key, before, after } }: { readonly row: TracedRow }) {
   const t = useText()
-  const { groupId } = useChain()
   const existing = after === null ? 'rowWasRemoved' : 'rowWasChanged'
   return (
     <div class="lines">
       <span>
-        <a href={linkTo(groupId, 'table', table)}>
-          <bdi>{table}</bdi>
-        </a>{' '}
-        <LongText text={key} />
+        <PageLink to={['table', table]} text={table} /> <LongText text={key} />
       </span>
       <Badge>{t(before === null ? 'rowWasAdded' : existing)}</Badge>
     </div>

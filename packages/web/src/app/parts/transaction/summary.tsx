@@ -7,7 +7,7 @@ import { useMemo } from 'preact/hooks'
 import { useChain } from '../../state/chain.ts'
 import { useContract } from '../../state/contracts.ts'
 import { useFormats, useText } from '../../state/language.ts'
-import { type FoundTransaction, NO_ADDRESS } from '../../state/transaction.ts'
+import { type FoundTransaction, NO_ADDRESS, targetOf } from '../../state/transaction.ts'
 import { useAnswer } from '../../state/use-answer.ts'
 import { Facts, Panel } from '../layout.tsx'
 import { AddressLink, BlockLink, Copyable } from '../references.tsx'
@@ -19,7 +19,7 @@ export function Summary({ transaction, receipt, timeMs }: FoundTransaction) {
   const { number, time } = useFormats()
   const { value, raw, extraData } = transaction
   const isCreation = receipt.contractAddress !== NO_ADDRESS
-  const to = isCreation ? receipt.contractAddress : receipt.to
+  const to = targetOf(receipt)
   const isHeartbeat = to === `0x${HEARTBEAT_ADDRESS}` && receipt.status === 0 && raw === undefined
   const published = useMemo(() => decodeDescription(extraData), [extraData])
   const date = new Date(timeMs)
