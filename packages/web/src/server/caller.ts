@@ -1,6 +1,7 @@
 import { messageOf } from '@bcos-ts/common/internal'
 import type { Action, ActionLog } from './action-log.ts'
 import { type Exchange, sendJson } from './exchange.ts'
+import { answerInput, type Input } from './input.ts'
 import { mayDo, type NeededRole, rolesFor, type WebUser } from './roles.ts'
 
 type Details = Action['details']
@@ -65,6 +66,14 @@ export type Route = (exchange: Exchange, caller: Caller) => void | Promise<void>
 export function jsonRoute(read: (query: URLSearchParams, caller: Caller) => unknown): Route {
   return async (exchange, caller) =>
     sendJson(exchange, 200, await read(exchange.url.searchParams, caller))
+}
+
+/** A route that reads its request as `answerInput` does, and answers with the result of `act`, or else with an empty object. */
+export function inputRoute(act: (input: Input, caller: Caller) => Promise<object | void>): Route {
+  return (exchange, caller) =>
+    answerInput(exchange, async (input) =>
+      sendJson(exchange, 200, (await act(input, caller)) ?? {}),
+    )
 }
 
 /** A route under its name, such as `GET /api/names`. A `public` one needs no login. */

@@ -1,6 +1,5 @@
 import { Fields, RefusedError } from '@bcos-ts/alliance/internal'
 import { type BcosError, isBcosError, parseJsonText, recordOf } from '@bcos-ts/common/internal'
-import type { Caller, Route } from './caller.ts'
 import { type Exchange, readBody, sendJson } from './exchange.ts'
 
 const BODY_BYTES_MAX = 65_536
@@ -84,14 +83,6 @@ export async function answerInput(
     if (!isBcosError(error)) throw error
     return sendJson(exchange, 400, { reason: error.message, ...furtherOf?.(error) })
   }
-}
-
-/** A route that reads its request as `answerInput` does, and answers with the result of `act`, or else with an empty object. */
-export function inputRoute(act: (input: Input, caller: Caller) => Promise<object | void>): Route {
-  return (exchange, caller) =>
-    answerInput(exchange, async (input) =>
-      sendJson(exchange, 200, (await act(input, caller)) ?? {}),
-    )
 }
 
 /** The members of a body; none if it is missing or is no JSON object. */

@@ -3,7 +3,8 @@
  * administrator. Releases without roles refuse such a line instead of giving its user all rights.
  * @module
  */
-import { scrypt, timingSafeEqual } from 'node:crypto'
+import { scrypt, type ScryptOptions, timingSafeEqual } from 'node:crypto'
+import { promisify } from 'node:util'
 import {
   fromHex,
   isHex,
@@ -289,12 +290,9 @@ function isCost(cost: number): boolean {
   return cost >= 2 && cost <= COST_MAX && Number.isInteger(Math.log2(cost))
 }
 
+const derive = promisify<string, Uint8Array, number, ScryptOptions, Uint8Array>(scrypt)
+
 function hashOf(password: string, salt: string, cost: number): Promise<Uint8Array> {
   const options = { cost, blockSize: BLOCK, parallelization: 1, maxmem: 256 * cost * BLOCK }
-  return new Promise((resolve, reject) => {
-    scrypt(password.normalize('NFKC'), fromHex(salt), HASH_BYTES, options, (error, hash) => {
-      if (error === null) resolve(hash)
-      else reject(error)
-    })
-  })
+  return derive(password.normalize('NFKC'), fromHex(salt), HASH_BYTES, options)
 }

@@ -60,15 +60,17 @@ export class StaticFiles {
 
   static async read(): Promise<StaticFiles> {
     const names = await readdir(FOLDER, { recursive: true }).catch((): string[] => [])
-    const files = await Promise.all(
-      names.map(async (name): Promise<readonly [string, StaticFile][]> => {
-        const type = TYPES[extname(name)]
-        if (type === undefined) return []
-        const bytes = await readFile(join(FOLDER, name))
-        return [[`/${name.replaceAll('\\', '/')}`, { type, bytes }]]
-      }),
-    )
-    return new StaticFiles(new Map(files.flat()))
+    const files = new Map<string, StaticFile>()
+    const add = async (name: string): Promise<void> => {
+      const type = TYPES[extname(name)]
+      if (type === undefined) return
+      files.set(`/${name.replaceAll('\\', '/')}`, {
+        type,
+        bytes: await readFile(join(FOLDER, name)),
+      })
+    }
+    await Promise.all(names.map(add))
+    return new StaticFiles(files)
   }
 
   get areBuilt(): boolean {

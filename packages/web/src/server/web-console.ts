@@ -142,9 +142,9 @@ export async function startWebConsole(init: WebConsoleInit): Promise<WebConsole>
   const alerts = await Alerts.open({ file, ...sources, clock, random })
   const callerOf: Dispatched['callerOf'] = (exchange, user) =>
     new Caller(exchange, user, log, proxies.addressOf(exchange.request))
-  const parts = { node, others, history, login, oidc, compiler, verifier, service }
+  const parts = { node, others, history, login, oidc, compiler, verifier, service, init }
   const routes = [
-    ...routesOf({ ...parts, alliance, init }),
+    ...routesOf(parts),
     ...(oidc?.routes(login) ?? []),
     ...backupRoutes(init.backups, clock),
     ...keyRoutes(init.keyBackups),
@@ -301,15 +301,14 @@ interface Parts {
   readonly compiler: ServerCompiler
   readonly verifier: SourceVerifier
   readonly service: MemberService
-  readonly alliance: (() => AllianceControl) | undefined
-  readonly init: Pick<WebConsoleInit, 'examine' | 'setup'>
+  readonly init: Pick<WebConsoleInit, 'alliance' | 'examine' | 'setup'>
 }
 
 const notFound: Route = (exchange) => sendJson(exchange, 404, {})
 
 function routesOf(parts: Parts): readonly DeclaredRoute[] {
-  const { node, others, history, login, compiler, verifier, alliance } = parts
-  const { examine, setup } = parts.init
+  const { node, others, history, login, compiler, verifier } = parts
+  const { alliance, examine, setup } = parts.init
   const examineOnce = examine && singleFlight(examine)
   return [
     ['POST /api/login', 'public', (exchange, caller) => login.open(exchange, caller)],
@@ -344,7 +343,7 @@ function routesOf(parts: Parts): readonly DeclaredRoute[] {
 }
 
 /** Tells the pages who has logged in, and what this console offers. */
-function sessionRoute({ login, oidc, service, alliance, init: { examine, setup } }: Parts): Route {
+function sessionRoute({ login, oidc, service, init: { alliance, examine, setup } }: Parts): Route {
   return jsonRoute(async (_, caller): Promise<SessionAnswer> => ({
     user: caller.user?.name ?? null,
     role: caller.user?.role ?? null,

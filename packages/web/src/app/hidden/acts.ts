@@ -1,3 +1,7 @@
+/**
+ * What an owner, a creator or an auditor can do in the browser, and the fields that each act needs besides asset and viewing key.
+ * @module
+ */
 import type {
   GroupTime,
   HiddenBacking,
@@ -6,10 +10,6 @@ import type {
   HiddenOffer,
   HiddenRecord,
 } from '@bcos-ts/privacy/internal'
-/**
- * What an owner, a creator or an auditor can do in the browser, and the fields that each act needs besides asset and viewing key.
- * @module
- */
 import type { Cause } from '@bcos-ts/service/internal'
 
 const SALE = ['sale', 'goods', 'item'] as const

@@ -112,9 +112,10 @@ function MemberName({ member }: { readonly member: MemberView }) {
 
 function MemberNodes({ member }: { readonly member: MemberView }) {
   const t = useText()
+  const nodes = [{ ...member, isStandby: false }, ...(member.furtherNodes ?? [])]
   return (
     <>
-      {[member, ...(member.furtherNodes ?? [])].map(({ nodeId, endpoint, isOnline }, index) => (
+      {nodes.map(({ nodeId, endpoint, isOnline, isStandby }, index) => (
         <div key={nodeId}>
           <span class="list">
             <span class="code" title={nodeId}>
@@ -127,13 +128,7 @@ function MemberNodes({ member }: { readonly member: MemberView }) {
                 <Badge tone={isOnline ? 'good' : 'bad'}>{t(isOnline ? 'online' : 'offline')}</Badge>
               )
             )}
-            {index > 0 && (
-              <Badge>
-                {t(
-                  member.furtherNodes?.[index - 1]?.isStandby === true ? 'standby' : 'furtherNode',
-                )}
-              </Badge>
-            )}
+            {index > 0 && <Badge>{t(isStandby === true ? 'standby' : 'furtherNode')}</Badge>}
           </span>
         </div>
       ))}

@@ -94,35 +94,13 @@ function Assets() {
 
 /** Payments. A group without assets shows its transactions, and a node without an index its blocks. */
 function Recent() {
-  const t = useText()
   const { client, nodes } = useChain()
   // The list of nodes is renewed every few seconds, however fast the blocks come.
   const { value: assets, error } = useAnswer(() => client.index.tokens({ limit: 1 }), [nodes])
   if (isUnknownMethod(error)) return <LatestBlocks />
   if (assets === undefined) return <Loading error={error} />
-  if (assets.items.length > 0) {
-    const link = <PageLink to="audit" text={t('allPayments')} />
-    return (
-      <RecentSentences
-        key="payments"
-        title={t('recentPayments')}
-        query={client.index.transfers}
-        size={LISTED}
-        empty={t('noPayments')}
-        link={link}
-      />
-    )
-  }
-  const link = <PageLink to="transactions" text={t('allTransactions')} />
-  return (
-    <RecentSentences
-      title={t('recentTransactions')}
-      query={client.index.transactions}
-      size={LISTED}
-      empty={t('nothingHere')}
-      link={link}
-    />
-  )
+  const list = assets.items.length > 0 ? 'transfers' : 'transactions'
+  return <RecentSentences key={list} list={list} size={LISTED} />
 }
 
 function LatestBlocks() {

@@ -3,8 +3,6 @@ import { InvoicesPanel } from '../parts/business/invoices.tsx'
 import { DocumentsPanel } from '../parts/business/money-panels.tsx'
 import { PageTitle } from '../parts/layout.tsx'
 import { RecentSentences } from '../parts/overview/recent.tsx'
-import { PageLink } from '../parts/references.tsx'
-import { useChain } from '../state/chain.ts'
 import { useHasDocuments } from '../state/has-documents.ts'
 import { useText } from '../state/language.ts'
 import { useShowsDocuments } from '../state/unlock.tsx'
@@ -14,19 +12,12 @@ const LISTED = 8
 /** The first page of an auditor: the payments of all members, and the invoices behind them. */
 export function ReviewPage() {
   const t = useText()
-  const { client } = useChain()
   const [hasDocuments, isUnlocked] = [useHasDocuments(), useShowsDocuments()]
   return (
     <>
       <PageTitle title={t('review')} />
       <UnlockBar />
-      <RecentSentences
-        title={t('recentPayments')}
-        query={client.index.transfers}
-        size={LISTED}
-        empty={t('noPayments')}
-        link={<PageLink to="audit" text={t('allPayments')} />}
-      />
+      <RecentSentences list="transfers" size={LISTED} />
       {hasDocuments && isUnlocked && (
         <>
           <InvoicesPanel mayAct={false} isOfGroup />

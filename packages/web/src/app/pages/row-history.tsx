@@ -1,12 +1,15 @@
 import type { IndexedRowChange } from '@bcos-ts/protocol/internal/ports'
-import { cut, Time } from '../parts/chain-lists.tsx'
+import { cut, NamedValue, Time } from '../parts/chain-lists.tsx'
 import { Form, InputField } from '../parts/form.tsx'
 import { IndexList, IndexNotice } from '../parts/index-list.tsx'
 import { Badge, PageTitle } from '../parts/layout.tsx'
 import { BlockLink, PageLink } from '../parts/references.tsx'
+import { changeOf } from '../parts/transaction/row-changes.tsx'
 import { useChain } from '../state/chain.ts'
 import { useText } from '../state/language.ts'
 import { linkTo, type PageProps } from '../state/route.ts'
+
+const TONES = { rowWasAdded: 'good', rowWasRemoved: 'bad', rowWasChanged: 'plain' } as const
 
 /** What each block did to a table, or to the rows of one key. */
 export function RowHistoryPage({ args: [table = '', key] }: PageProps) {
@@ -37,20 +40,7 @@ export function RowHistoryPage({ args: [table = '', key] }: PageProps) {
             t('rowKey'),
             (one) => <PageLink to={['rows', table, one.key]} text={cut(one.key) || '""'} />,
           ],
-          [
-            t('change'),
-            (one) => (
-              <Badge tone={one.before === null ? 'good' : one.after === null ? 'bad' : 'plain'}>
-                {t(
-                  one.before === null
-                    ? 'rowWasAdded'
-                    : one.after === null
-                      ? 'rowWasRemoved'
-                      : 'rowWasChanged',
-                )}
-              </Badge>
-            ),
-          ],
+          [t('change'), (one) => <Badge tone={TONES[changeOf(one)]}>{t(changeOf(one))}</Badge>],
           [t('valueList'), (one) => <Difference change={one} />],
         ]}
       />
@@ -66,23 +56,18 @@ function Difference({ change: { before, after } }: { readonly change: IndexedRow
   return (
     <dl class="event-values">
       {names.map((name) => (
-        <div key={name}>
-          <dt>
-            <bdi>{name}</bdi>
-          </dt>
-          <dd>
-            {old?.has(name) && (
-              <del>
-                <bdi>{cut(old.get(name)!)}</bdi>
-              </del>
-            )}{' '}
-            {now?.has(name) && (
-              <ins>
-                <bdi>{cut(now.get(name)!)}</bdi>
-              </ins>
-            )}
-          </dd>
-        </div>
+        <NamedValue key={name} name={name}>
+          {old?.has(name) && (
+            <del>
+              <bdi>{cut(old.get(name)!)}</bdi>
+            </del>
+          )}{' '}
+          {now?.has(name) && (
+            <ins>
+              <bdi>{cut(now.get(name)!)}</bdi>
+            </ins>
+          )}
+        </NamedValue>
       ))}
     </dl>
   )

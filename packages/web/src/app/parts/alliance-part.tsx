@@ -1,10 +1,10 @@
-import type { AllianceView } from '@bcos-ts/alliance/internal'
-import type { ComponentChildren } from 'preact'
-import { type Task, useTask } from '../state/action.tsx'
 /**
  * What the panels of the alliance have in common.
  * @module
  */
+import type { AllianceView } from '@bcos-ts/alliance/internal'
+import type { ComponentChildren } from 'preact'
+import { type Task, useTask } from '../state/action.tsx'
 import { useChain } from '../state/chain.ts'
 import { isVoter } from '../state/open-decisions.ts'
 import { OnlyFor } from '../state/role.tsx'

@@ -1,3 +1,7 @@
+/**
+ * The conditions of an audit. It offers the contracts, events and arguments that the group knows.
+ * @module
+ */
 import { useState } from 'preact/hooks'
 import { useChain } from '../state/chain.ts'
 import { useContract } from '../state/contracts.ts'
@@ -5,10 +9,6 @@ import { auditOf } from '../state/index-pages.ts'
 import { useText } from '../state/language.ts'
 import { organisationsOf } from '../state/names.ts'
 import { useAnswer } from '../state/use-answer.ts'
-/**
- * The conditions of an audit. It offers the contracts, events and arguments that the group knows.
- * @module
- */
 import { Form, optionsOf } from './form.tsx'
 import { Field } from './layout.tsx'
 

@@ -1,8 +1,11 @@
+/**
+ * The lists of transactions, payments, events and balances, for any filter.
+ * @module
+ */
 import { withoutBidi } from '@bcos-ts/common/internal'
 import { ZERO_ADDRESS } from '@bcos-ts/protocol/internal'
 import { BALANCES_ADDRESS } from '@bcos-ts/protocol/internal/ethereum'
 import type {
-  ArgumentValue,
   BalanceFilter,
   ChainIndex,
   ChainPosition,
@@ -13,14 +16,11 @@ import type {
   TransferFilter,
 } from '@bcos-ts/protocol/internal/ports'
 import { formatAmount } from '@bcos-ts/sdk'
-/**
- * The lists of transactions, payments, events and balances, for any filter.
- * @module
- */
 import { eventRows } from '@bcos-ts/sdk/internal/audit'
+import type { ComponentChildren } from 'preact'
 import { groupedAmount } from '../state/amounts.ts'
 import { isHeartbeat, useChain } from '../state/chain.ts'
-import { useContract } from '../state/contracts.ts'
+import { useContract, valueText } from '../state/contracts.ts'
 import { functionName, withNativeNames } from '../state/decoding.ts'
 import { useHiddenDecimals } from '../state/hidden-assets.ts'
 import { useTokenDetails } from '../state/index-pages.ts'
@@ -224,25 +224,34 @@ function EventValues(props: { readonly event: IndexedEvent }) {
   return (
     <dl class="event-values">
       {(event.arguments ?? raw).slice(0, 16).map(({ name, type, value }, at) => (
-        <div key={at}>
-          <dt>
-            <bdi>{cut(name || String(at))}</bdi>
-          </dt>
-          <dd>
-            {type === 'address' && typeof value === 'string' ? (
-              <AddressLink address={value} />
-            ) : (
-              <bdi>{cut(textOf(value))}</bdi>
-            )}
-          </dd>
-        </div>
+        <NamedValue key={at} name={cut(name || String(at))}>
+          {type === 'address' && typeof value === 'string' ? (
+            <AddressLink address={value} />
+          ) : (
+            <bdi>{cut(valueText(value))}</bdi>
+          )}
+        </NamedValue>
       ))}
     </dl>
   )
 }
 
-const textOf = (value: ArgumentValue): string =>
-  typeof value === 'object' ? `[${value.map(textOf).join(', ')}]` : String(value)
+export function NamedValue({
+  name,
+  children,
+}: {
+  readonly name: string
+  readonly children: ComponentChildren
+}) {
+  return (
+    <div>
+      <dt>
+        <bdi>{name}</bdi>
+      </dt>
+      <dd>{children}</dd>
+    </div>
+  )
+}
 
 export const cut = (text: string): string =>
   withoutBidi(text.length > VALUE_MAX ? `${text.slice(0, VALUE_MAX)}…` : text)

@@ -1,11 +1,11 @@
-import { useState } from 'preact/hooks'
-import { useText } from '../state/language.ts'
-import { isText, readStored, store } from '../state/storage.ts'
-import { optionsOf } from './form.tsx'
 /**
  * The menu for the encoding of uploaded text files. The browser remembers the choice.
  * @module
  */
+import { useState } from 'preact/hooks'
+import { useText } from '../state/language.ts'
+import { isText, readStored, store } from '../state/storage.ts'
+import { optionsOf } from './form.tsx'
 import { Field } from './layout.tsx'
 
 const ENCODINGS = ['utf-8', 'gbk', 'big5', 'euc-kr', 'shift_jis', 'windows-1252'] as const

@@ -1,3 +1,7 @@
+/**
+ * A list of the index with its pages, its export, and what keeps it from being complete.
+ * @module
+ */
 import { systemTimers } from '@bcos-ts/common'
 import type { PageFilter } from '@bcos-ts/protocol/ports'
 import { whyOutdated } from '@bcos-ts/sdk/internal'
@@ -11,10 +15,6 @@ import {
 } from '@bcos-ts/sdk/internal/audit'
 import type { ComponentChildren } from 'preact'
 import { useEffect, useRef, useState } from 'preact/hooks'
-/**
- * A list of the index with its pages, its export, and what keeps it from being complete.
- * @module
- */
 import { isUnknownMethod } from '../net/node-errors.ts'
 import { useTask } from '../state/action.tsx'
 import { useChain } from '../state/chain.ts'

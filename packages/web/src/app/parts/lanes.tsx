@@ -56,6 +56,22 @@ function Picture({ picture, lanes }: { readonly picture: LanePicture; readonly l
   const t = useText()
   const height = lanes * (ROW + GAP) - GAP
   const width = Math.max(1, picture.length)
+  const rectOf = (bar: LaneBar) => {
+    const isSerial = bar.lane < 0
+    const space = Math.min(width / 300, bar.length / 5)
+    return (
+      <rect
+        key={`${bar.lane}/${bar.at}`}
+        x={bar.at}
+        y={isSerial ? 0 : bar.lane * (ROW + GAP)}
+        width={bar.length - space}
+        height={isSerial ? height : ROW}
+        class={isSerial ? 'serial' : 'parallel'}
+      >
+        <title>{t(isSerial ? 'serialBar' : 'laneBar', { from: bar.first, n: bar.length })}</title>
+      </rect>
+    )
+  }
   return (
     <svg
       class="lanes"
@@ -65,31 +81,7 @@ function Picture({ picture, lanes }: { readonly picture: LanePicture; readonly l
       preserveAspectRatio="none"
       style={{ blockSize: `${lanes * 1.75}rem` }}
     >
-      {picture.bars.map((bar) => (
-        <Bar key={`${bar.lane}/${bar.at}`} bar={bar} height={height} width={width} />
-      ))}
+      {picture.bars.map(rectOf)}
     </svg>
-  )
-}
-
-function Bar(props: { readonly bar: LaneBar; readonly height: number; readonly width: number }) {
-  const { bar, height, width } = props
-  const t = useText()
-  const isSerial = bar.lane < 0
-  const space = Math.min(width / 300, bar.length / 5)
-  return (
-    <rect
-      x={bar.at}
-      y={isSerial ? 0 : bar.lane * (ROW + GAP)}
-      width={bar.length - space}
-      height={isSerial ? height : ROW}
-      class={isSerial ? 'serial' : 'parallel'}
-    >
-      <title>
-        {isSerial
-          ? t('serialBar', { from: bar.first, n: bar.length })
-          : t('laneBar', { from: bar.first, n: bar.length })}
-      </title>
-    </rect>
   )
 }

@@ -56,6 +56,15 @@ export function TransactionLink({
   )
 }
 
+/** A link to a transaction that shows its age. */
+export function AgoLink({ hash, ms }: { readonly hash: string; readonly ms: number }) {
+  return (
+    <TransactionLink hash={hash}>
+      <Ago ms={ms} />
+    </TransactionLink>
+  )
+}
+
 /** An address with the name of its owner or its contract. Names are not unique, so the end of the address follows. */
 export function AddressLink({ address }: { readonly address: string }) {
   const chain = useChain()

@@ -1,10 +1,10 @@
-import type { ComponentChildren } from 'preact'
-import type { WebRole } from '../../server/roles.ts'
-import { type Translate, useText } from '../state/language.ts'
 /**
  * What the panels of users, API tokens and alerts have in common.
  * @module
  */
+import type { ComponentChildren } from 'preact'
+import type { WebRole } from '../../server/roles.ts'
+import { type Translate, useText } from '../state/language.ts'
 import { Form, type FormValues, optionsOf, TaskButton } from './form.tsx'
 
 /** Adds or changes an entry. */

@@ -3,7 +3,7 @@
  * @module
  */
 import { type Clock, monotonicClock } from '@bcos-ts/common/internal'
-import { type DecodedAbiValue, TOKEN_ABIS } from '@bcos-ts/protocol/internal/abi'
+import { TOKEN_ABIS } from '@bcos-ts/protocol/internal/abi'
 import type { ContractRegistration } from '@bcos-ts/protocol/internal/ports'
 import type { AnyAbi, Client } from '@bcos-ts/sdk'
 import { useEffect, useState } from 'preact/hooks'
@@ -132,7 +132,5 @@ async function nativeContract(address: string): Promise<KnownContract | undefine
 }
 
 /** A decoded value for people: text as it is, lists in brackets. */
-export function valueText(value: DecodedAbiValue): string {
-  if (!Array.isArray(value)) return String(value)
-  return `[${value.map((one: DecodedAbiValue) => valueText(one)).join(', ')}]`
-}
+export const valueText = (value: unknown): string =>
+  Array.isArray(value) ? `[${value.map(valueText).join(', ')}]` : String(value)

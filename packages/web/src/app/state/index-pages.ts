@@ -1,9 +1,9 @@
-import type { IndexGap, IndexPage, PageFilter } from '@bcos-ts/protocol/ports'
-import type { Client, TokenDetails } from '@bcos-ts/sdk'
 /**
  * Lists of the index, page by page.
  * @module
  */
+import type { IndexGap, IndexPage, PageFilter } from '@bcos-ts/protocol/ports'
+import type { Client, TokenDetails } from '@bcos-ts/sdk'
 import { Audit, GapList } from '@bcos-ts/sdk/internal/audit'
 import { useEffect, useState } from 'preact/hooks'
 import { useChain } from './chain.ts'

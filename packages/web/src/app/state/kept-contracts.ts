@@ -5,7 +5,7 @@
 import { recordOf } from '@bcos-ts/common/internal'
 import type { AnyAbi } from '@bcos-ts/sdk'
 import type { Chain } from './chain.ts'
-import { readStored, store } from './storage.ts'
+import { readStoredList, store } from './storage.ts'
 
 const KEPT_MAX = 200
 
@@ -28,7 +28,7 @@ const read = new Map<string, readonly KeptContract[]>()
 /** Newest first. */
 export function keptContracts(place: ChainKey): readonly KeptContract[] {
   const name = placeOf(place)
-  const known = read.get(name) ?? readStored(name, isContractList) ?? []
+  const known = read.get(name) ?? readStoredList(name, isContract)
   read.set(name, known)
   return known
 }
@@ -48,10 +48,6 @@ export function forgetContract(place: ChainKey, address: string): void {
     place,
     keptContracts(place).filter((one) => one.address !== address),
   )
-}
-
-function isContractList(value: unknown): value is readonly KeptContract[] {
-  return Array.isArray(value) && value.every(isContract)
 }
 
 function isContract(value: unknown): value is KeptContract {

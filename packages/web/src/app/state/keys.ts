@@ -4,7 +4,7 @@
  */
 import { fromHex, recordOf, toHex } from '@bcos-ts/common/internal'
 import type { SuiteName } from '@bcos-ts/crypto'
-import { readStored, store } from './storage.ts'
+import { readStoredList, store } from './storage.ts'
 
 const STORED = 'keys'
 const ROUNDS = 600_000
@@ -91,11 +91,7 @@ async function keyOf(
 }
 
 function allKeys(): readonly StoredKey[] {
-  return readStored(STORED, isKeyList) ?? []
-}
-
-function isKeyList(value: unknown): value is readonly StoredKey[] {
-  return Array.isArray(value) && value.every(isKey)
+  return readStoredList(STORED, isKey)
 }
 
 function isKey(value: unknown): value is StoredKey {

@@ -1,10 +1,10 @@
-import { bareHex } from '@bcos-ts/common/internal'
-import type { Client } from '@bcos-ts/sdk'
-import { foldedName } from '@bcos-ts/sdk/internal/audit'
 /**
  * Finds a text in all groups of the node.
  * @module
  */
+import { bareHex } from '@bcos-ts/common/internal'
+import type { Client } from '@bcos-ts/sdk'
+import { foldedName } from '@bcos-ts/sdk/internal/audit'
 import { unlessRefused } from '../net/node-errors.ts'
 import type { Chain } from './chain.ts'
 import { auditOf } from './index-pages.ts'

@@ -1,10 +1,10 @@
-import { readStored, store } from './storage.ts'
+import { isText, readStoredList, store } from './storage.ts'
 
 const STORED = 'sources'
 
 /** Solidity files of this browser, by name. */
 export function storedSources(): ReadonlyMap<string, string> {
-  const files = readStored(STORED, isFiles) ?? EXAMPLES
+  const files = readStoredList(STORED, isFile)
   return new Map(files.length === 0 ? EXAMPLES : files)
 }
 
@@ -12,18 +12,13 @@ export function storeSources(files: ReadonlyMap<string, string>): boolean {
   return store(STORED, [...files])
 }
 
-type Files = readonly (readonly [name: string, text: string])[]
+type SourceFile = readonly [name: string, text: string]
 
-function isFiles(value: unknown): value is Files {
-  return (
-    Array.isArray(value) &&
-    value.every(
-      (one) => Array.isArray(one) && typeof one[0] === 'string' && typeof one[1] === 'string',
-    )
-  )
+function isFile(value: unknown): value is SourceFile {
+  return Array.isArray(value) && isText(value[0]) && isText(value[1])
 }
 
-const EXAMPLES: Files = [
+const EXAMPLES: readonly SourceFile[] = [
   [
     'Counter.sol',
     `// SPDX-License-Identifier: Apache-2.0

@@ -12,6 +12,14 @@ export function readStored<T>(
   }
 }
 
+/** Empty unless every stored item is valid. */
+export function readStoredList<T>(
+  name: string,
+  isItem: (value: unknown) => value is T,
+): readonly T[] {
+  return readStored(name, (value) => Array.isArray(value) && value.every(isItem)) ?? []
+}
+
 /** Returns `false` when the browser does not keep it. */
 export function store(name: string, value: unknown): boolean {
   try {

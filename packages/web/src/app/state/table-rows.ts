@@ -1,9 +1,9 @@
-import { recordOf } from '@bcos-ts/common/internal'
-import { type Client, type SigningAccount, type TableRow, Tables } from '@bcos-ts/sdk'
 /**
  * Reads tables page by page.
  * @module
  */
+import { recordOf } from '@bcos-ts/common/internal'
+import { type Client, type SigningAccount, type TableRow, Tables } from '@bcos-ts/sdk'
 import { unlessRefused } from '../net/node-errors.ts'
 
 export const OPERATIONS = ['eq', 'ne', 'gt', 'ge', 'lt', 'le', 'has'] as const

@@ -1,10 +1,10 @@
-import type { BatchState, ListBatch } from '@bcos-ts/service/internal'
-import type { ComponentChildren } from 'preact'
-import { useChain } from '../../state/chain.ts'
 /**
  * The batches of lists, as the desk shows them.
  * @module
  */
+import type { BatchState, ListBatch } from '@bcos-ts/service/internal'
+import type { ComponentChildren } from 'preact'
+import { useChain } from '../../state/chain.ts'
 import { linkTo } from '../../state/route.ts'
 import { useService } from '../../state/service.ts'
 import { cut } from '../chain-lists.tsx'

@@ -2,19 +2,15 @@ import { type ComponentChildren, createContext } from 'preact'
 import { useContext } from 'preact/hooks'
 import type { Draft } from '../../net/orders.ts'
 
-export const ConfirmContext = createContext<(draft: Draft) => void>(() => {})
-
 /** Shows the confirmation of a draft. */
-export function useConfirm(): (draft: Draft) => void {
-  return useContext(ConfirmContext)
-}
+export const ConfirmContext = createContext<(draft: Draft) => void>(() => {})
 
 export function DraftButton(props: {
   readonly draft: Draft
   readonly isMain?: boolean
   readonly children: ComponentChildren
 }) {
-  const confirm = useConfirm()
+  const confirm = useContext(ConfirmContext)
   return (
     <button
       type="button"

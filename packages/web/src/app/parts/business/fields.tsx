@@ -1,3 +1,7 @@
+/**
+ * The forms that prepare an order, and their fields. Parties and assets are chosen, never typed.
+ * @module
+ */
 import type { Asset, Party } from '@bcos-ts/service/internal'
 import { type ComponentChildren, createContext } from 'preact'
 import { useContext, useState } from 'preact/hooks'
@@ -5,15 +9,11 @@ import type { Draft } from '../../net/orders.ts'
 import type { Reads } from '../../net/service.ts'
 import { readAmount } from '../../state/amounts.ts'
 import { useService } from '../../state/service.ts'
-/**
- * The forms that prepare an order, and their fields. Parties and assets are chosen, never typed.
- * @module
- */
 import { Form, type FormValues, InputField } from '../form.tsx'
 import { Field, Loading } from '../layout.tsx'
 import { Waiting } from './cause.tsx'
 import { CloseButton, Dialog } from './dialog.tsx'
-import { useConfirm } from './draft-button.tsx'
+import { ConfirmContext } from './draft-button.tsx'
 import { assetText, useWords, type Words } from './words.ts'
 
 /** The lists in a form change seldom. */
@@ -35,7 +35,8 @@ export function DraftForm(props: {
   readonly error?: unknown
   readonly children: ComponentChildren
 }) {
-  const [{ b }, confirm, onDone] = [useWords(), useConfirm(), useContext(DoneContext)]
+  const { b } = useWords()
+  const [confirm, onDone] = [useContext(ConfirmContext), useContext(DoneContext)]
   const [problem, setProblem] = useState<unknown>()
   const send = async (values: FormValues): Promise<void> => {
     try {

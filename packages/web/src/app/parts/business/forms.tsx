@@ -1,9 +1,9 @@
-import type { Asset, Balance, Receivable, Terms } from '@bcos-ts/service/internal'
-import type { Draft } from '../../net/orders.ts'
 /**
  * The forms of a clerk.
  * @module
  */
+import type { Asset, Balance, Receivable, Terms } from '@bcos-ts/service/internal'
+import type { Draft } from '../../net/orders.ts'
 import { type FormValues, InputField, optionsOf } from '../form.tsx'
 import { Field } from '../layout.tsx'
 import {

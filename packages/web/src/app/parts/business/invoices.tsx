@@ -1,3 +1,7 @@
+/**
+ * The invoices in tables: those that the member owes, those that it owns, and those of others. Each is in one of them.
+ * @module
+ */
 import type { Receivable, ReceivableFilter } from '@bcos-ts/service/internal'
 import { useContext, useState } from 'preact/hooks'
 import { readAllPages, readService } from '../../net/service.ts'
@@ -6,10 +10,6 @@ import { useChain } from '../../state/chain.ts'
 import { ChangesContext, useService } from '../../state/service.ts'
 import { useRepeatedAnswer } from '../../state/use-answer.ts'
 import { optionsOf } from '../form.tsx'
-/**
- * The invoices in tables: those that the member owes, those that it owns, and those of others. Each is in one of them.
- * @module
- */
 import { Badge, Panel } from '../layout.tsx'
 import { ItemTable } from '../table.tsx'
 import { isOpenState } from './cause-text.ts'

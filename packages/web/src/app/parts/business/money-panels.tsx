@@ -7,7 +7,7 @@ import { groupedAmount } from '../../state/amounts.ts'
 import { useText } from '../../state/language.ts'
 import { useService } from '../../state/service.ts'
 import { filled } from '../filled.ts'
-import { Ago, PageLink, TransactionLink } from '../references.tsx'
+import { Ago, AgoLink, PageLink } from '../references.tsx'
 import { Cause } from './cause.tsx'
 import { DocumentButton } from './document.tsx'
 import { Item, ListPanel, usePaging, UserText } from './list.tsx'
@@ -101,9 +101,7 @@ export function PaymentsPanel({ size }: { readonly size: number }) {
         </>
       }
     >
-      <TransactionLink hash={one.transaction}>
-        <Ago ms={Date.parse(one.time)} />
-      </TransactionLink>
+      <AgoLink hash={one.transaction} ms={Date.parse(one.time)} />
     </Item>
   )
   return (

@@ -9,7 +9,7 @@ import { COMMAND_USER, useSession } from '../../state/session.ts'
 import { cut } from '../chain-lists.tsx'
 import { filled } from '../filled.ts'
 import { Badge } from '../layout.tsx'
-import { Ago, TransactionLink } from '../references.tsx'
+import { Ago, AgoLink } from '../references.tsx'
 import { BatchLink, People } from './batches.tsx'
 import { Cause } from './cause.tsx'
 import { DraftButton } from './draft-button.tsx'
@@ -35,14 +35,10 @@ const listName = ({ batch, file }: NonNullable<Terms['list']>): string => cut(ba
 function Details({ operation }: { readonly operation: Operation }) {
   const { b } = useWords()
   const { terms, transaction, time } = operation
-  const ago = <Ago ms={Date.parse(time)} />
+  const ms = Date.parse(time)
   return (
     <>
-      {transaction === undefined ? (
-        ago
-      ) : (
-        <TransactionLink hash={transaction}>{ago}</TransactionLink>
-      )}
+      {transaction === undefined ? <Ago ms={ms} /> : <AgoLink hash={transaction} ms={ms} />}
       {terms.list && <bdi>{b('fromList', { name: listName(terms.list) })}</bdi>}
       <People {...operation} />
       {terms.batch && <BatchLink id={terms.batch.id}>{b('readRows')}</BatchLink>}

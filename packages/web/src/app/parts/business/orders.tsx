@@ -1,8 +1,8 @@
-import { systemClock } from '@bcos-ts/common'
 /**
  * Asks for the confirmation of an order, sends it until its outcome is known, and shows that outcome.
  * @module
  */
+import { systemClock } from '@bcos-ts/common'
 import { sleep, systemTimers } from '@bcos-ts/common/internal'
 import type { ComponentChildren } from 'preact'
 import { useEffect, useMemo, useRef, useState } from 'preact/hooks'

@@ -5,7 +5,7 @@
 import type { Draft } from '../../net/orders.ts'
 import { useService } from '../../state/service.ts'
 import type { FormValues } from '../form.tsx'
-import { Ago, TransactionLink } from '../references.tsx'
+import { AgoLink } from '../references.tsx'
 import { AmountField, AssetField, DraftForm, moneyIn, useChoices } from './fields.tsx'
 import { AccountField } from './forms.tsx'
 import { Item, ListPanel, usePaging } from './list.tsx'
@@ -41,9 +41,7 @@ export function RedemptionsPanel() {
       paging={paging}
       row={(one) => (
         <Item text={b('redeemedBy', { from: exactParty(one.from?.name), money: money(one) })}>
-          <TransactionLink hash={one.transaction}>
-            <Ago ms={Date.parse(one.time)} />
-          </TransactionLink>
+          <AgoLink hash={one.transaction} ms={Date.parse(one.time)} />
         </Item>
       )}
     />

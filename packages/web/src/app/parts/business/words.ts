@@ -1,3 +1,7 @@
+/**
+ * Parties, money and operations in the language of the page.
+ * @module
+ */
 import type {
   ApprovalRule,
   ListTotal,
@@ -12,10 +16,6 @@ import { useChain } from '../../state/chain.ts'
 import { type Language, type Translate, useLanguage } from '../../state/language.ts'
 import { displayNameOf } from '../../state/names.ts'
 import { COMMAND_USER } from '../../state/session.ts'
-/**
- * Parties, money and operations in the language of the page.
- * @module
- */
 import { translatorOf } from '../../state/translator.ts'
 import { zh } from '../../texts/business-zh.ts'
 import { en } from '../../texts/business.ts'

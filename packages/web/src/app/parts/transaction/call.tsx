@@ -1,3 +1,7 @@
+/**
+ * The input and the output of a transaction.
+ * @module
+ */
 import { signatureOf } from '@bcos-ts/protocol/abi'
 import { useChain } from '../../state/chain.ts'
 import { useContract } from '../../state/contracts.ts'
@@ -6,10 +10,6 @@ import { useText } from '../../state/language.ts'
 import { type FoundTransaction, NO_ADDRESS } from '../../state/transaction.ts'
 import { AbiOrigin } from '../contract/origin.tsx'
 import { Panel } from '../layout.tsx'
-/**
- * The input and the output of a transaction.
- * @module
- */
 import { PageLink } from '../references.tsx'
 import { Bytes, ValueList } from '../values.tsx'
 

@@ -28,15 +28,21 @@ export function RowChanges({ rows }: { readonly rows: readonly TracedRow[] }) {
   )
 }
 
-function Place({ row: { table, key, before, after } }: { readonly row: TracedRow }) {
+/** What has happened to a row. */
+export function changeOf({ before, after }: Readonly<Record<'before' | 'after', object | null>>) {
+  if (before === null) return 'rowWasAdded'
+  return after === null ? 'rowWasRemoved' : 'rowWasChanged'
+}
+
+function Place({ row }: { readonly row: TracedRow }) {
   const t = useText()
-  const existing = after === null ? 'rowWasRemoved' : 'rowWasChanged'
+  const { table, key } = row
   return (
     <div class="lines">
       <span>
         <PageLink to={['table', table]} text={table} /> <LongText text={key} />
       </span>
-      <Badge>{t(before === null ? 'rowWasAdded' : existing)}</Badge>
+      <Badge>{t(changeOf(row))}</Badge>
     </div>
   )
 }

@@ -1,3 +1,7 @@
+/**
+ * What a transaction has done, in one sentence. It needs neither the service nor a key.
+ * @module
+ */
 import { bareHex, to0x } from '@bcos-ts/common/internal'
 import { outcomeOf } from '@bcos-ts/protocol/internal'
 import { DOCUMENTS_ADDRESS } from '@bcos-ts/protocol/internal/documents'
@@ -6,10 +10,6 @@ import type { TransactionReceipt } from '@bcos-ts/sdk'
 import type { ComponentChildren } from 'preact'
 import { useRef } from 'preact/hooks'
 import { HIDDEN_ADDRESS } from '../../hidden/read-hidden.ts'
-/**
- * What a transaction has done, in one sentence. It needs neither the service nor a key.
- * @module
- */
 import { isUnknownMethod } from '../../net/node-errors.ts'
 import { isHeartbeat, useChain } from '../../state/chain.ts'
 import { useContract } from '../../state/contracts.ts'
