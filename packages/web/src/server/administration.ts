@@ -4,8 +4,7 @@
  */
 import { UsageError } from '@bcos-ts/shell/internal'
 import type { ActionLog } from './action-log.ts'
-import { type Caller, type DeclaredRoute, jsonRoute, type Route } from './caller.ts'
-import { inputRoute } from './input.ts'
+import { type Caller, type DeclaredRoute, inputRoute, jsonRoute, type Route } from './caller.ts'
 import { checkedPassword, type PasswordFile } from './password-file.ts'
 import { roleOf, type SecretSource, WEB_ROLES } from './roles.ts'
 import type { Tokens } from './tokens.ts'

@@ -1,8 +1,7 @@
 import type { AllianceControl } from '@bcos-ts/alliance'
 import { parseAbi } from '@bcos-ts/protocol/abi'
 import { type Client, createEvidence } from '@bcos-ts/sdk'
-import type { Route } from './caller.ts'
-import { inputRoute } from './input.ts'
+import { inputRoute, type Route } from './caller.ts'
 import type { NodeProxy } from './node-proxy.ts'
 
 /** Evidence is final with a later block, which a busy group makes in this time. */

@@ -12,8 +12,7 @@ import type {
 import { isBcosError, recordOf, SerialQueue } from '@bcos-ts/common/internal'
 import { foldedName } from '@bcos-ts/sdk/internal/audit'
 import { UsageError } from '@bcos-ts/shell/internal'
-import { type DeclaredRoute, jsonRoute } from './caller.ts'
-import { inputRoute } from './input.ts'
+import { type DeclaredRoute, inputRoute, jsonRoute } from './caller.ts'
 import { readJsonFile } from './json-file.ts'
 import { replacePrivateFile } from './private-files.ts'
 

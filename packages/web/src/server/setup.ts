@@ -2,8 +2,8 @@
  * The first page of a console without a node: it creates an organisation, which then has one.
  * @module
  */
-import type { Caller, Route } from './caller.ts'
-import { type Input, inputRoute } from './input.ts'
+import { type Caller, inputRoute, type Route } from './caller.ts'
+import type { Input } from './input.ts'
 import { mayDo } from './roles.ts'
 
 /** Either creates an alliance, or joins one with an invitation. */

@@ -4,10 +4,7 @@ import { useAnswer } from '../state/use-answer.ts'
 
 /** The list, or the document with a number. Few groups have documents, so the code loads on demand. */
 export function DocumentsPage({ args: [position] }: PageProps) {
-  const { value: parts, error } = useAnswer(
-    () => import('../parts/documents/pages.ts').then(({ PAGES }) => PAGES),
-    [],
-  )
+  const { value: parts, error } = useAnswer(() => import('../parts/documents/pages.ts'), [])
   if (parts === undefined) return <Loading error={error} />
   return position === undefined ? <parts.List /> : <parts.Details position={Number(position)} />
 }

@@ -26,8 +26,7 @@ interface Member {
 
 export function NodesPage() {
   const t = useText()
-  const chain = useChain()
-  const { client, nodes, height } = chain
+  const { client, nodes, height } = useChain()
   const ids = nodes.map(({ nodeId }) => nodeId)
   const state = useRepeatedAnswer(() => loadMembers(client, ids), [height, ids.length], REFRESH_MS)
   return (
@@ -95,7 +94,6 @@ function MemberTable({ members, leader }: Awaited<ReturnType<typeof loadMembers>
     <ItemTable
       label={t('nodes')}
       items={members}
-      keyOf={({ nodeId }) => nodeId}
       columns={[
         [
           t('node'),
@@ -122,7 +120,7 @@ function MemberTable({ members, leader }: Awaited<ReturnType<typeof loadMembers>
           t('connection'),
           ({ isConnected }) => (
             <Badge tone={isConnected ? 'good' : 'bad'}>
-              {isConnected ? t('connected') : t('disconnected')}
+              {t(isConnected ? 'connected' : 'disconnected')}
             </Badge>
           ),
         ],
@@ -140,15 +138,14 @@ function RolePanel({ members }: { readonly members: readonly Member[] }) {
   const action = useAction()
   // A closed group refuses these calls.
   if (useClosedGroup().value !== null) return null
-  const submit = ({ text }: FormValues): void => {
-    const [nodeId, role] = [text('node'), text('role')]
-    void action.run(async (account) => {
+  const submit = ({ text }: FormValues): Promise<void> =>
+    action.run(async (account) => {
       const consensus = new Consensus({ client: chain.client, account })
+      const [nodeId, role] = [text('node'), text('role')]
       if (role === 'sealer') return outcomeOf(await consensus.addSealer(nodeId), t('done'))
       if (role === 'observer') return outcomeOf(await consensus.addObserver(nodeId), t('done'))
       return outcomeOf(await consensus.removeNode(nodeId), t('done'))
     })
-  }
   return (
     <Panel title={t('changeRole')}>
       <Form class="row" onSend={submit}>

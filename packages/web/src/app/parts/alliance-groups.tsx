@@ -39,7 +39,6 @@ export function AllianceGroupsPanel({ view }: AlliancePartProps) {
       ))}
       <OutcomeText action={task} />
       <OnlyForVoters view={view}>
-        {' '}
         <details>
           <summary>{t('proposeGroup')}</summary>
           <ProposalForm {...{ view, task }} />

@@ -13,7 +13,7 @@ import { rightOf } from '../state/rights.tsx'
 import { useHasRole } from '../state/role.tsx'
 import { useReader } from '../state/signer.tsx'
 import { useAnswer } from '../state/use-answer.ts'
-import { Form, InputField, RowButton, TaskButton } from './form.tsx'
+import { Form, InputField, optionsOf, RowButton, TaskButton } from './form.tsx'
 import { Field, Loading, Panel } from './layout.tsx'
 import { AddressLink } from './references.tsx'
 import { ItemTable } from './table.tsx'
@@ -73,10 +73,11 @@ export function PermissionsPanel({ isClosed }: { readonly isClosed: boolean }) {
   const { client } = useChain()
   const reader = useReader()
   const action = useAction()
-  const [selected, setSelected] = useState(0)
+  const [selected, setSelected] = useState('')
   const mayGrant = useMayGrant()
   const roles = ROLES.filter(({ title }) => !isClosed || title !== 'committee')
-  const role = roles[selected] ?? roles[0]!
+  const role = roles.find(({ title }) => title === selected) ?? roles[0]!
+  const titles = roles.map(({ title }) => title)
   const servicesOf = (account: SigningAccount): Services => ({
     governance: new Governance({ client, account }),
     permission: new Permission({ client, account }),
@@ -95,14 +96,10 @@ export function PermissionsPanel({ isClosed }: { readonly isClosed: boolean }) {
       <div class="row">
         <Field label={t('role')}>
           <select
-            value={selected}
-            onChange={({ currentTarget }) => setSelected(Number(currentTarget.value))}
+            value={role.title}
+            onChange={({ currentTarget }) => setSelected(currentTarget.value)}
           >
-            {roles.map(({ title }, index) => (
-              <option key={title} value={index}>
-                {t(title)}
-              </option>
-            ))}
+            {optionsOf(titles, t)}
           </select>
         </Field>
       </div>

@@ -5,7 +5,8 @@
 import type { ComponentChildren } from 'preact'
 import type { WebRole } from '../../server/roles.ts'
 import { type Translate, useText } from '../state/language.ts'
-import { Form, type FormValues, optionsOf, TaskButton } from './form.tsx'
+import { Form, type FormValues, InputField, optionsOf, TaskButton } from './form.tsx'
+import { Field } from './layout.tsx'
 
 /** Adds or changes an entry. */
 export function SettingForm(props: {
@@ -27,6 +28,22 @@ export function SettingForm(props: {
         </button>
       </div>
     </Form>
+  )
+}
+
+/** The name and the role of a new user or token. */
+export function NewLoginFields(props: {
+  readonly label: string
+  readonly roles: readonly WebRole[]
+}) {
+  const t = useText()
+  return (
+    <>
+      <InputField label={props.label} name="name" required maxLength={64} />
+      <Field label={t('role')}>
+        <select name="role">{roleOptions(t, props.roles)}</select>
+      </Field>
+    </>
   )
 }
 

@@ -5,8 +5,8 @@ import { TaskOutcome, useTask } from '../state/action.tsx'
 import { useText } from '../state/language.ts'
 import { useAnswer } from '../state/use-answer.ts'
 import { type FormValues, InputField, RowButton } from './form.tsx'
-import { Field, Loading, Panel } from './layout.tsx'
-import { roleOptions, SettingForm } from './settings-parts.tsx'
+import { Loading, Panel } from './layout.tsx'
+import { NewLoginFields, SettingForm } from './settings-parts.tsx'
 import { ItemTable } from './table.tsx'
 
 const ROLES = ['application', 'clerk', 'auditor'] as const
@@ -53,10 +53,7 @@ export function TokensPanel({ onChange }: { readonly onChange: () => void }) {
           onSend={add}
           onCancel={() => setAdding(false)}
         >
-          <InputField label={t('apiTokenName')} name="name" required maxLength={64} />
-          <Field label={t('role')}>
-            <select name="role">{roleOptions(t, ROLES)}</select>
-          </Field>
+          <NewLoginFields label={t('apiTokenName')} roles={ROLES} />
         </SettingForm>
       ) : (
         <button type="button" onClick={() => setAdding(true)}>

@@ -65,7 +65,6 @@ function WayTable({ way: { nodes, lengthMs } }: { readonly way: Way }) {
     <ItemTable
       label={t('wayText')}
       items={nodes}
-      keyOf={({ nodeId }) => nodeId}
       columns={[
         [t('node'), ({ nodeId }) => <NodeLabel nodeId={nodeId} />],
         [t('receivedFrom'), (node) => <Sender node={node} />],

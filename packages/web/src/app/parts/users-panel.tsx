@@ -5,10 +5,10 @@ import { TaskOutcome, useTask } from '../state/action.tsx'
 import { useText } from '../state/language.ts'
 import { useSession } from '../state/session.ts'
 import { useAnswer } from '../state/use-answer.ts'
-import { type FormValues, InputField, RowButton } from './form.tsx'
-import { Field, Loading, Panel } from './layout.tsx'
+import { type FormValues, RowButton } from './form.tsx'
+import { Loading, Panel } from './layout.tsx'
 import { PasswordFields } from './password-fields.tsx'
-import { roleOptions, SettingForm } from './settings-parts.tsx'
+import { NewLoginFields, roleOptions, SettingForm } from './settings-parts.tsx'
 import { ItemTable } from './table.tsx'
 
 /** `onDone` runs if the server has made the change. */
@@ -55,7 +55,7 @@ export function UsersPanel({ onChange }: { readonly onChange: () => void }) {
           onSend={save}
           onCancel={close}
         >
-          {edited === '' && <NewUserFields />}
+          {edited === '' && <NewLoginFields label={t('userName')} roles={WEAKEST_FIRST} />}
           <PasswordFields label={t('password')} />
         </SettingForm>
       )}
@@ -96,24 +96,11 @@ function CompanyUsers() {
       <ItemTable
         label={t('oidcUsers')}
         items={users}
-        keyOf={({ name }) => name}
         columns={[
           [t('userName'), ({ name }) => <bdi>{name}</bdi>],
           [t('role'), ({ role }) => t(`${role}User`)],
         ]}
       />
-    </>
-  )
-}
-
-function NewUserFields() {
-  const t = useText()
-  return (
-    <>
-      <InputField label={t('userName')} name="name" required maxLength={64} />
-      <Field label={t('role')}>
-        <select name="role">{roleOptions(t, WEAKEST_FIRST)}</select>
-      </Field>
     </>
   )
 }

@@ -40,7 +40,7 @@ export function Console(props: ConsoleProps) {
   return (
     <LiveContext.Provider value={isLive}>
       <UnlockProvider>
-        <Frame {...props} {...{ client, known, isLive, setLive }} error={facts.error} />
+        <Frame {...props} {...{ client, known, setLive }} error={facts.error} />
       </UnlockProvider>
     </LiveContext.Provider>
   )
@@ -50,14 +50,13 @@ interface FrameProps extends ConsoleProps {
   readonly client: Client
   readonly known: ChainFacts & Pick<Chain, 'names' | 'reloadNames'>
   readonly error: unknown
-  readonly isLive: boolean
   readonly setLive: (isLive: boolean) => void
 }
 
 /** The pages of one group with their surroundings. */
 function Frame(props: FrameProps) {
   const { hasAlliance } = useSession()
-  const { onLanguage, onLoggedOut, known, isLive, setLive } = props
+  const { onLanguage, onLoggedOut, known, setLive } = props
   const t = useText()
   const route = useRoute()
   const asked = known.groups.find((id) => String(id) === route.group)
@@ -79,7 +78,7 @@ function Frame(props: FrameProps) {
           {t('skip')}
         </a>
         <Header
-          {...{ isLive, setLive, onLanguage }}
+          {...{ setLive, onLanguage }}
           isNodeDown={error !== undefined}
           onLogout={() => void logOut()}
         />

@@ -1,5 +1,5 @@
 import type { ComponentChildren } from 'preact'
-import { useEffect, useRef, useState } from 'preact/hooks'
+import { useContext, useEffect, useRef, useState } from 'preact/hooks'
 import { optionsOf } from '../parts/form.tsx'
 import { useChain } from '../state/chain.ts'
 import { isStopped } from '../state/group-state.ts'
@@ -9,7 +9,7 @@ import { linkTo } from '../state/route.ts'
 import { useSession } from '../state/session.ts'
 import { useSigner } from '../state/signer.tsx'
 import { isText, readStored, store } from '../state/storage.ts'
-import { useRepeatedAnswer } from '../state/use-answer.ts'
+import { LiveContext, useRepeatedAnswer } from '../state/use-answer.ts'
 import { SearchField } from './search.tsx'
 
 /** Screen readers announce new blocks at most this often. */
@@ -18,14 +18,14 @@ const STATE_MS = 4000
 
 export function Header(props: {
   readonly isNodeDown: boolean
-  readonly isLive: boolean
   readonly setLive: (isLive: boolean) => void
   readonly onLanguage: (language: Language) => void
   readonly onLogout: () => void
 }) {
   const t = useText()
   const language = useLanguage()
-  const { isLive, setLive, onLanguage, onLogout } = props
+  const isLive = useContext(LiveContext)
+  const { setLive, onLanguage, onLogout } = props
   const { groupId, groups, names } = useChain()
   const { account, lock } = useSigner()
   // The names of links and of company logins have these signs.

@@ -16,6 +16,7 @@ import {
 } from '@bcos-ts/protocol/internal/abi'
 import type { IndexedEvent } from '@bcos-ts/protocol/internal/ports'
 import type { AnyAbi, ReceiptLog } from '@bcos-ts/sdk'
+import { orNothing } from './or-nothing.ts'
 
 /** Values with their parameters. */
 export interface Decoded {
@@ -31,15 +32,6 @@ export interface DecodedItem extends Decoded {
 
 const STANDARDS: AnyAbi = Object.values(TOKEN_ABIS).flat()
 const SELECTOR_BYTES = 4
-
-/** Anybody can have written the data and the ABI. */
-export function orNothing<T>(decode: () => T): T | undefined {
-  try {
-    return decode()
-  } catch {
-    return undefined
-  }
-}
 
 export function decodeValues(
   parameters: readonly AbiParameter[],

@@ -1,4 +1,5 @@
 import { useEffect, useState } from 'preact/hooks'
+import { orNothing } from './or-nothing.ts'
 
 /** A place in the console: `#/1/block/42`. */
 export interface Route {
@@ -12,17 +13,9 @@ function readRoute(hash: string): Route {
   const [group = '', page = '', ...args] = hash
     .replace(/^#\/?/, '')
     .split('/')
-    .map((part) => decoded(part))
+    // An address typed by hand may not be valid.
+    .map((part) => orNothing(() => decodeURIComponent(part)) ?? part)
   return { group, page, args }
-}
-
-/** An address typed by hand may not be valid. */
-function decoded(part: string): string {
-  try {
-    return decodeURIComponent(part)
-  } catch {
-    return part
-  }
 }
 
 export function linkTo(

@@ -1,15 +1,15 @@
+import { orNothing } from './or-nothing.ts'
+
 /** Data that stay in this browser. */
 export function readStored<T>(
   name: string,
   isValid: (value: unknown) => value is T,
 ): T | undefined {
-  try {
-    const value: unknown = JSON.parse(localStorage.getItem(`bcos-ts:${name}`) ?? 'null')
-    return isValid(value) ? value : undefined
-  } catch {
-    // Storage can be disabled, and other pages of this host can write into it.
-    return undefined
-  }
+  // Storage can be disabled, and other pages of this host can write into it.
+  const value: unknown = orNothing(() =>
+    JSON.parse(localStorage.getItem(`bcos-ts:${name}`) ?? 'null'),
+  )
+  return isValid(value) ? value : undefined
 }
 
 /** Empty unless every stored item is valid. */
@@ -35,12 +35,10 @@ export function forget(name: string): void {
 }
 
 export function storedNames(prefix: string): readonly string[] {
-  try {
-    const all = Object.keys(localStorage).filter((one) => one.startsWith(`bcos-ts:${prefix}`))
-    return all.map((one) => one.slice('bcos-ts:'.length))
-  } catch {
-    return []
-  }
+  const all = orNothing(() => Object.keys(localStorage)) ?? []
+  return all
+    .filter((one) => one.startsWith(`bcos-ts:${prefix}`))
+    .map((one) => one.slice('bcos-ts:'.length))
 }
 
 export function isText(value: unknown): value is string {

@@ -10,6 +10,7 @@ import { useContext, useEffect, useMemo, useState } from 'preact/hooks'
 import { type KeyFile, readHidden } from '../hidden/read-hidden.ts'
 import { readAllPages, readService } from '../net/service.ts'
 import { useChain } from './chain.ts'
+import { orNothing } from './or-nothing.ts'
 import { useHasRight } from './service.ts'
 import { useSession } from './session.ts'
 import { useReader } from './signer.tsx'
@@ -29,14 +30,8 @@ const REQUESTS_AT_ONCE = 4
 
 const UnlockContext = createContext<Unlock>({ key: undefined, setKey: () => {} })
 
-function withMark<T>(use: (storage: Storage) => T): T | undefined {
-  try {
-    return use(sessionStorage)
-  } catch {
-    // A browser can forbid its storage.
-    return undefined
-  }
-}
+/** A browser can forbid its storage. */
+const withMark = <T,>(use: (storage: Storage) => T) => orNothing(() => use(sessionStorage))
 
 export function UnlockProvider({ children }: { readonly children: ComponentChildren }) {
   const { user, role } = useSession()

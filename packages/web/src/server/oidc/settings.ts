@@ -76,8 +76,8 @@ export async function readOidcSettings(file: string): Promise<OidcSettings> {
 }
 
 function safeUrlOf(text: string): URL | undefined {
-  if (!URL.canParse(text) || /[?#]/.test(text)) return undefined
-  const url = new URL(text)
+  const url = URL.parse(text)
+  if (url === null || /[?#]/.test(text)) return undefined
   const isSafe = url.protocol === 'https:' || (url.protocol === 'http:' && isOwnHost(url.hostname))
   return isSafe && url.username + url.password === '' ? url : undefined
 }

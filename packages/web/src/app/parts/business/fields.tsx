@@ -9,7 +9,7 @@ import type { Draft } from '../../net/orders.ts'
 import type { Reads } from '../../net/service.ts'
 import { readAmount } from '../../state/amounts.ts'
 import { useService } from '../../state/service.ts'
-import { Form, type FormValues, InputField } from '../form.tsx'
+import { Form, type FormValues, InputField, optionsOf } from '../form.tsx'
 import { Field, Loading } from '../layout.tsx'
 import { Waiting } from './cause.tsx'
 import { CloseButton, Dialog } from './dialog.tsx'
@@ -94,6 +94,7 @@ export function Choice(props: {
 }) {
   const { b } = useWords()
   const { label, name, choices = [] } = props
+  const texts = new Map(choices)
   return (
     <Field label={label}>
       <select name={name} required={props.isOptional !== true}>
@@ -102,11 +103,7 @@ export function Choice(props: {
             {b(props.choices?.length === 0 ? 'noChoice' : 'choose')}
           </option>
         )}
-        {choices.map(([value, text]) => (
-          <option key={value} value={value}>
-            {text}
-          </option>
-        ))}
+        {optionsOf([...texts.keys()], (value) => texts.get(value) ?? value)}
       </select>
     </Field>
   )

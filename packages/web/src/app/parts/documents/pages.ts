@@ -1,4 +1,2 @@
-import { Details } from './details.tsx'
-import { List } from './list.tsx'
-
-export const PAGES = { Details, List }
+export { Details } from './details.tsx'
+export { List } from './list.tsx'

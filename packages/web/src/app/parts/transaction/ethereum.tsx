@@ -1,7 +1,7 @@
 import { decodeAnyTransaction } from '@bcos-ts/protocol/ethereum'
 import { useChain } from '../../state/chain.ts'
-import { orNothing } from '../../state/decoding.ts'
 import { useFormats, useText } from '../../state/language.ts'
+import { orNothing } from '../../state/or-nothing.ts'
 import { Facts, Panel } from '../layout.tsx'
 import { AddressLink } from '../references.tsx'
 

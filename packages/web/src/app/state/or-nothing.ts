@@ -1,0 +1,8 @@
+/** The result of a reading that fails for reasons outside this program, such as data that anybody can have written. */
+export function orNothing<T>(read: () => T): T | undefined {
+  try {
+    return read()
+  } catch {
+    return undefined
+  }
+}
