@@ -165,6 +165,7 @@ describe.skipIf(reason !== undefined)(`published contracts${note}`, { tags: 'lon
   })
 
   it('decodes a transaction with its calls and rows, and the error of a failed one', async () => {
+    await visit(developer, `contract/${coin}`)
     await pay('25')
     await region(reader, 'Call').getByText('pay(address,uint256,string)').waitFor()
     await region(reader, 'Output').getByText('true').waitFor()
