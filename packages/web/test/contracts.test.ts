@@ -5,7 +5,14 @@
 import { Buffer } from 'node:buffer'
 import { bytesToBigInt, utf8 } from '@bcos-ts/common'
 import { standardSuite } from '@bcos-ts/crypto'
-import { addressOf, Contract, generateAccount, registerContract, Tables } from '@bcos-ts/sdk'
+import {
+  addressOf,
+  Contract,
+  generateAccount,
+  Permission,
+  registerContract,
+  Tables,
+} from '@bcos-ts/sdk'
 import { withRefusalAsCode } from '@bcos-ts/sdk/internal'
 import { compileText, readPublishedSource } from '@bcos-ts/solidity/internal'
 import type { Browser, Page } from 'playwright-core'
@@ -165,6 +172,10 @@ describe.skipIf(reason !== undefined)(`published contracts${note}`, { tags: 'lon
   })
 
   it('decodes a transaction with its calls and rows, and the error of a failed one', async () => {
+    await new Permission({ client: test.client, account: test.account }).grantUserTable(
+      't_books',
+      coin,
+    )
     await visit(developer, `contract/${coin}`)
     await pay('25')
     await region(reader, 'Call').getByText('pay(address,uint256,string)').waitFor()
