@@ -35,6 +35,13 @@ export class Input {
     return this.#get(name, isText)
   }
 
+  /** Those of these texts that the request has. */
+  givenTexts<TName extends string>(...names: readonly TName[]): Partial<Record<TName, string>> {
+    const given: Partial<Record<TName, string>> = {}
+    for (const name of names) if (this.has(name)) given[name] = this.text(name)
+    return given
+  }
+
   texts(name: string): readonly string[] {
     return this.#get(name, (value) => Array.isArray(value) && value.every(isText))
   }

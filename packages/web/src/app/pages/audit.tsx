@@ -5,18 +5,19 @@ import {
   type Question,
   transactionFilter,
 } from '@bcos-ts/sdk/internal/audit'
+import { isUnknownMethod } from '../net/node-errors.ts'
 import { AuditForm, type AuditFields } from '../parts/audit-form.tsx'
 import { AuditorKey } from '../parts/auditor-key.tsx'
 import { EventList, TransactionList, TransferList } from '../parts/chain-lists.tsx'
-import { IndexNotice, isWithoutIndex } from '../parts/index-list.tsx'
+import { IndexNotice } from '../parts/index-list.tsx'
 import { Loading, PageTitle, Panel } from '../parts/layout.tsx'
-import type { PageProps } from '../shell/page-props.ts'
+import { PageLink } from '../parts/references.tsx'
 import { useChain } from '../state/chain.ts'
 import { useHasDocuments } from '../state/has-documents.ts'
 import { useDecimalsReader } from '../state/hidden-assets.ts'
 import { auditOf } from '../state/index-pages.ts'
 import { useText } from '../state/language.ts'
-import { linkTo } from '../state/route.ts'
+import { linkTo, type PageProps } from '../state/route.ts'
 import { useHasRight } from '../state/service.ts'
 import { useTransfers } from '../state/unlock.tsx'
 import { useAnswer } from '../state/use-answer.ts'
@@ -61,8 +62,8 @@ export function AuditPage({ args: [text = ''] }: PageProps) {
               {t(one)}
             </a>
           ))}
-          {hasDocuments && <a href={linkTo(groupId, 'documents')}>{t('documentsPage')}</a>}
-          {hasService && <a href={linkTo(groupId, 'statement')}>{t('statement')}</a>}
+          {hasDocuments && <PageLink to="documents" text={t('documentsPage')} />}
+          {hasService && <PageLink to="statement" text={t('statement')} />}
         </nav>
         <AuditForm
           {...{ kind, fields }}
@@ -110,7 +111,7 @@ function Answer({
     const query = withHiddenLimits(transfers, question, decimalsOf)
     return <TransferList key={query} {...{ filter, query }} />
   }, [owned?.length, transfers])
-  if (isWithoutIndex(error)) return null
+  if (isUnknownMethod(error)) return null
   return (
     <>
       {owned !== undefined && account === undefined && (

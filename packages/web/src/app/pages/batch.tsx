@@ -14,10 +14,10 @@ import { BatchButton } from '../parts/lists/batch-button.tsx'
 import { BatchRowsPanel, STATUSES, useBatchRows } from '../parts/lists/batch-rows.tsx'
 import { ROW_TONES, Totals } from '../parts/lists/rows.tsx'
 import { useListText } from '../parts/lists/words.tsx'
-import type { PageProps } from '../shell/page-props.ts'
 import { sumsBy } from '../state/amounts.ts'
 import { useChain } from '../state/chain.ts'
 import { useFormats } from '../state/language.ts'
+import type { PageProps } from '../state/route.ts'
 import { ChangesContext, useHasRight } from '../state/service.ts'
 import { COMMAND_USER, useSession } from '../state/session.ts'
 import { useRepeatedAnswer } from '../state/use-answer.ts'
@@ -102,7 +102,7 @@ function OrderPanel({ batch }: Props) {
       ))}
       <Facts
         facts={[
-          [l('file'), <UserText key="file" text={file} />],
+          [l('file'), <UserText text={file} />],
           [b('ownAccount'), account !== 'main' && account],
           [b('requestedBy'), user(requestedBy)],
           [l('requestedAt'), formats.time(Date.parse(time))],

@@ -5,13 +5,14 @@ import { DeployPanel } from '../parts/contract/deploy.tsx'
 import { PublishedList } from '../parts/contract/published-list.tsx'
 import { RegisterPanel } from '../parts/contract/register.tsx'
 import { SourcePanel } from '../parts/contract/source-panel.tsx'
+import { RowButton } from '../parts/form.tsx'
 import { PageTitle, Panel } from '../parts/layout.tsx'
-import { Table } from '../parts/table.tsx'
+import { PageLink } from '../parts/references.tsx'
+import { ItemTable } from '../parts/table.tsx'
 import { useChain } from '../state/chain.ts'
 import { forgetContract, keptContracts } from '../state/kept-contracts.ts'
 import { useText } from '../state/language.ts'
 import { OnlyForWriters } from '../state/rights.tsx'
-import { linkTo } from '../state/route.ts'
 
 /** Lists the contracts of the group and of this browser. Developers also write, deploy and publish them. */
 export function ContractsPage() {
@@ -20,6 +21,10 @@ export function ContractsPage() {
   const [compiled, setCompiled] = useState<Compiled>()
   const [contracts, setContracts] = useState(() => keptContracts(chain))
   const refresh = (): void => setContracts(keptContracts(chain))
+  const forget = (address: string): void => {
+    forgetContract(chain, address)
+    refresh()
+  }
   return (
     <>
       <PageTitle title={t('contracts')} />
@@ -31,36 +36,24 @@ export function ContractsPage() {
       </OnlyForWriters>
       {contracts.length > 0 && (
         <Panel title={t('knownContracts')}>
-          <Table
+          <ItemTable
             label={t('knownContracts')}
+            items={contracts}
+            keyOf={({ address }) => address}
             columns={[
-              { title: t('contractName') },
-              { title: t('address') },
-              { title: t('actions'), kind: 'action' },
-            ]}
-            rows={contracts.map(({ address, name }) => ({
-              key: address,
-              cells: [
-                <a key="name" href={linkTo(chain.groupId, 'contract', address)}>
-                  <bdi>{name}</bdi>
-                </a>,
-                <span key="address" class="code long">
-                  {address}
-                </span>,
-                <button
-                  key="forget"
-                  type="button"
-                  class="small"
-                  aria-label={`${t('forget')} ${name}`}
-                  onClick={() => {
-                    forgetContract(chain, address)
-                    refresh()
-                  }}
-                >
-                  {t('forget')}
-                </button>,
+              [
+                t('contractName'),
+                ({ address, name }) => <PageLink to={['contract', address]} text={name} />,
               ],
-            }))}
+              [t('address'), ({ address }) => <span class="code long">{address}</span>],
+              [
+                t('actions'),
+                ({ address, name }) => (
+                  <RowButton text={t('forget')} name={name} onClick={() => forget(address)} />
+                ),
+                'action',
+              ],
+            ]}
           />
         </Panel>
       )}

@@ -10,11 +10,11 @@ import { OffersPanel } from '../parts/business/trade-panels.tsx'
 import { TransferButton, TransfersPanel } from '../parts/business/transfers.tsx'
 import { useWords } from '../parts/business/words.ts'
 import { PageTitle } from '../parts/layout.tsx'
+import { PageLink } from '../parts/references.tsx'
 import { useChain } from '../state/chain.ts'
 import { useHasDocuments } from '../state/has-documents.ts'
 import { useText } from '../state/language.ts'
 import { rightOf } from '../state/rights.tsx'
-import { linkTo } from '../state/route.ts'
 
 const LISTED = 5
 
@@ -27,18 +27,11 @@ export function DeskPage() {
     <PageTitle title={t('desk')}>
       {mayAct ? (
         <div class="row">
-          <FormButton text={b('pay')} class="main" form={(onDone) => <PayForm onDone={onDone} />} />
-          <a class="button plain" href={linkTo(chain.groupId, 'list')}>
-            {b('payList')}
-          </a>
+          <FormButton text={b('pay')} class="main" form={<PayForm />} />
+          <PageLink to="list" text={b('payList')} class="button plain" />
           <TransferButton />
-          {hasDocuments && (
-            <FormButton
-              text={b('sendInvoice')}
-              form={(onDone) => <InvoiceForm onDone={onDone} />}
-            />
-          )}
-          <FormButton text={b('redeem')} form={(onDone) => <RedeemForm onDone={onDone} />} />
+          {hasDocuments && <FormButton text={b('sendInvoice')} form={<InvoiceForm />} />}
+          <FormButton text={b('redeem')} form={<RedeemForm />} />
         </div>
       ) : (
         <p class="note">{t('onlyReads')}</p>

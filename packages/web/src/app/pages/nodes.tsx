@@ -1,15 +1,15 @@
 import { type Client, Consensus } from '@bcos-ts/sdk'
-import { Form, type FormValues } from '../parts/form.tsx'
+import { Form, type FormValues, optionsOf, TaskButton } from '../parts/form.tsx'
 import { Badge, Field, Loading, PageTitle, Panel } from '../parts/layout.tsx'
-import { NodeLabel } from '../parts/references.tsx'
-import { Table } from '../parts/table.tsx'
+import { NodeLabel, PageLink } from '../parts/references.tsx'
+import { ItemTable } from '../parts/table.tsx'
 import { outcomeOf, OutcomeText, useAction } from '../state/action.tsx'
 import { nodeName, useChain } from '../state/chain.ts'
 import { useClosedGroup } from '../state/closed-group.ts'
+import { loadProgress } from '../state/group-state.ts'
 import { useFormats, useText } from '../state/language.ts'
 import { OnlyFor } from '../state/role.tsx'
-import { linkTo } from '../state/route.ts'
-import { useAnswer, usePeriodic } from '../state/use-answer.ts'
+import { useRepeatedAnswer } from '../state/use-answer.ts'
 
 const REFRESH_MS = 3000
 
@@ -26,30 +26,29 @@ interface Member {
 
 export function NodesPage() {
   const t = useText()
-  const chain = useChain()
-  const { client, nodes, height } = chain
+  const { client, nodes, height } = useChain()
   const ids = nodes.map(({ nodeId }) => nodeId)
-  const state = useAnswer(() => loadMembers(client, ids), [height, ids.length])
-  usePeriodic(async () => state.reload(), REFRESH_MS, [])
-  if (state.value === undefined) {
-    return (
-      <>
-        <PageTitle title={t('nodes')} />
-        <Loading error={state.error} />
-      </>
-    )
-  }
-  const { members, leader } = state.value
+  const state = useRepeatedAnswer(() => loadMembers(client, ids), [height, ids.length], REFRESH_MS)
   return (
     <>
       <PageTitle title={t('nodes')} />
+      {state.value === undefined ? <Loading error={state.error} /> : <Members {...state.value} />}
+    </>
+  )
+}
+
+function Members({ members, leader }: Awaited<ReturnType<typeof loadMembers>>) {
+  const t = useText()
+  const chain = useChain()
+  return (
+    <>
       <Panel>
         <MemberTable members={members} leader={leader} />
         <p class="note">{t('nodeColours')}</p>
       </Panel>
       {chain.hasAlliance ? (
         <p>
-          <a href={linkTo(chain.groupId, 'alliance')}>{t('rolesByVote')}</a>
+          <PageLink to="alliance" text={t('rolesByVote')} />
         </p>
       ) : (
         <OnlyFor least="administrator">
@@ -64,13 +63,12 @@ async function loadMembers(
   client: Client,
   connected: readonly string[],
 ): Promise<{ readonly members: readonly Member[]; readonly leader: string | undefined }> {
-  const [sealers, observers, sync, answer] = await Promise.all([
+  const [sealers, observers, sync, progress] = await Promise.all([
     client.getSealerList(),
     client.getObserverList(),
     client.getSyncStatus(),
-    client.request('getConsensusProgress').catch(() => null),
+    loadProgress(client),
   ])
-  const progress = readProgress(answer)
   const heights = new Map([sync, ...sync.peers].map((peer) => [peer.nodeId, peer.blockNumber]))
   const ids = [...new Set([...sealers, ...observers, ...connected])]
   const members = ids.map((nodeId): Member => {
@@ -88,63 +86,47 @@ async function loadMembers(
   return { members, leader: progress.leader ?? undefined }
 }
 
-interface Progress {
-  readonly leader?: string | null
-  readonly sealers?: readonly {
-    readonly nodeId: string
-    readonly hasSigned: boolean
-    readonly hasCommitted: boolean
-    readonly view: number | null
-  }[]
-}
-
-/** Nodes of other implementations do not report it. */
-function readProgress(answer: unknown): Progress {
-  return typeof answer === 'object' && answer !== null ? answer : {}
-}
-
-function MemberTable({
-  members,
-  leader,
-}: {
-  readonly members: readonly Member[]
-  readonly leader: string | undefined
-}) {
+function MemberTable({ members, leader }: Awaited<ReturnType<typeof loadMembers>>) {
   const t = useText()
   const chain = useChain()
   const { number } = useFormats()
   return (
-    <Table
+    <ItemTable
       label={t('nodes')}
+      items={members}
       columns={[
-        { title: t('node') },
-        { title: t('role') },
-        { title: t('height'), kind: 'number' },
-        { title: t('connection') },
-        { title: t('vote') },
-        { title: t('view'), kind: 'minor number' },
-      ]}
-      rows={members.map(({ nodeId, role, height, isConnected, vote, view }) => ({
-        key: nodeId,
-        cells: [
-          <span key="node" class="list">
-            <NodeLabel nodeId={nodeId} />
-            {!nodeName(chain, nodeId).includes(nodeId.slice(0, 8)) && (
-              <span class="code note">{nodeId.slice(0, 8)}</span>
-            )}
-          </span>,
-          <span key="role" class="list">
-            <Badge>{t(role)}</Badge>
-            {nodeId === leader && <Badge tone="good">{t('leader')}</Badge>}
-          </span>,
-          height === undefined ? '—' : number(height),
-          <Badge key="connection" tone={isConnected ? 'good' : 'bad'}>
-            {isConnected ? t('connected') : t('disconnected')}
-          </Badge>,
-          vote === undefined ? '—' : t(vote),
-          view === undefined ? '—' : number(view),
+        [
+          t('node'),
+          ({ nodeId }) => (
+            <span class="list">
+              <NodeLabel nodeId={nodeId} />
+              {!nodeName(chain, nodeId).includes(nodeId.slice(0, 8)) && (
+                <span class="code note">{nodeId.slice(0, 8)}</span>
+              )}
+            </span>
+          ),
         ],
-      }))}
+        [
+          t('role'),
+          ({ nodeId, role }) => (
+            <span class="list">
+              <Badge>{t(role)}</Badge>
+              {nodeId === leader && <Badge tone="good">{t('leader')}</Badge>}
+            </span>
+          ),
+        ],
+        [t('height'), ({ height }) => (height === undefined ? '—' : number(height)), 'number'],
+        [
+          t('connection'),
+          ({ isConnected }) => (
+            <Badge tone={isConnected ? 'good' : 'bad'}>
+              {t(isConnected ? 'connected' : 'disconnected')}
+            </Badge>
+          ),
+        ],
+        [t('vote'), ({ vote }) => (vote === undefined ? '—' : t(vote))],
+        [t('view'), ({ view }) => (view === undefined ? '—' : number(view)), 'minor number'],
+      ]}
     />
   )
 }
@@ -156,37 +138,29 @@ function RolePanel({ members }: { readonly members: readonly Member[] }) {
   const action = useAction()
   // A closed group refuses these calls.
   if (useClosedGroup().value !== null) return null
-  const submit = ({ text }: FormValues): void => {
-    const [nodeId, role] = [text('node'), text('role')]
-    void action.run(async (account) => {
+  const submit = ({ text }: FormValues): Promise<void> =>
+    action.run(async (account) => {
       const consensus = new Consensus({ client: chain.client, account })
+      const [nodeId, role] = [text('node'), text('role')]
       if (role === 'sealer') return outcomeOf(await consensus.addSealer(nodeId), t('done'))
       if (role === 'observer') return outcomeOf(await consensus.addObserver(nodeId), t('done'))
       return outcomeOf(await consensus.removeNode(nodeId), t('done'))
     })
-  }
   return (
     <Panel title={t('changeRole')}>
       <Form class="row" onSend={submit}>
         <Field label={t('node')}>
           <select name="node">
-            {members.map(({ nodeId }) => (
-              <option key={nodeId} value={nodeId}>
-                {nodeName(chain, nodeId)}
-              </option>
-            ))}
+            {optionsOf(
+              members.map(({ nodeId }) => nodeId),
+              (nodeId) => nodeName(chain, nodeId),
+            )}
           </select>
         </Field>
         <Field label={t('role')}>
-          <select name="role">
-            <option value="sealer">{t('sealer')}</option>
-            <option value="observer">{t('observer')}</option>
-            <option value="free">{t('free')}</option>
-          </select>
+          <select name="role">{optionsOf(['sealer', 'observer', 'free'], t)}</select>
         </Field>
-        <button type="submit" disabled={action.isBusy}>
-          {t('sign')}
-        </button>
+        <TaskButton task={action} text={t('sign')} />
       </Form>
       <OutcomeText action={action} />
     </Panel>

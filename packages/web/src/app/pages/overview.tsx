@@ -1,19 +1,22 @@
+import { isUnknownMethod } from '../net/node-errors.ts'
 import { GroupTrouble } from '../parts/alliance-chain.tsx'
 import { BlockTable } from '../parts/block-table.tsx'
 import { Amount, TokenLink } from '../parts/chain-lists.tsx'
-import { IndexList, IndexNotice, isWithoutIndex } from '../parts/index-list.tsx'
+import { IndexNotice, PreviewPanel } from '../parts/index-list.tsx'
 import { Loading, PageTitle, Panel } from '../parts/layout.tsx'
 import { NameForm } from '../parts/name-form.tsx'
 import { DecisionsPanel } from '../parts/overview/decisions.tsx'
 import { GroupMembersPanel } from '../parts/overview/members.tsx'
 import { RecentSentences } from '../parts/overview/recent.tsx'
+import { PageLink } from '../parts/references.tsx'
+import { ItemTable } from '../parts/table.tsx'
 import { loadBlocks } from '../state/blocks.ts'
 import { useChain } from '../state/chain.ts'
 import { runningGroup } from '../state/group-state.ts'
+import { useIndexPages } from '../state/index-pages.ts'
 import { useFormats, useText } from '../state/language.ts'
 import { groupName } from '../state/names.ts'
 import { isAboutOwnKey } from '../state/open-decisions.ts'
-import { linkTo } from '../state/route.ts'
 import { useAnswer } from '../state/use-answer.ts'
 
 const LISTED = 6
@@ -63,62 +66,41 @@ function AllianceNews() {
 function Assets() {
   const t = useText()
   const { number } = useFormats()
-  const { client, groupId } = useChain()
+  const { client } = useChain()
+  const pages = useIndexPages(client.index.tokens, { order: 'oldest' }, LISTED)
+  if (isUnknownMethod(pages.error)) return null
+  const link = <PageLink to="tokens" text={t('allAssets')} />
   return (
-    <IndexList
-      title={t('assets')}
-      query={client.index.tokens}
-      filter={{ order: 'oldest' }}
-      preview={{
-        size: LISTED,
-        empty: t('noAssets'),
-        link: <a href={linkTo(groupId, 'tokens')}>{t('allAssets')}</a>,
-      }}
-      columns={[
-        { title: t('token') },
-        { title: t('supply'), kind: 'number' },
-        { title: t('payments'), kind: 'minor number' },
-      ]}
-      cells={({ address, asset, supply, transfers }) => [
-        <TokenLink key="token" address={address} asset={asset} />,
-        <Amount key="supply" token={address} amount={supply} asset={asset} />,
-        number(transfers),
-      ]}
-    />
+    <PreviewPanel title={t('assets')} {...{ link, pages }}>
+      <div class="index-list">
+        <ItemTable
+          label={t('assets')}
+          empty={t('noAssets')}
+          items={pages.items?.slice(0, LISTED) ?? []}
+          columns={[
+            [t('token'), ({ address, asset }) => <TokenLink {...{ address, asset }} />],
+            [
+              t('supply'),
+              (one) => <Amount token={one.address} amount={one.supply} asset={one.asset} />,
+              'number',
+            ],
+            [t('payments'), ({ transfers }) => number(transfers), 'minor number'],
+          ]}
+        />
+      </div>
+    </PreviewPanel>
   )
 }
 
 /** Payments. A group without assets shows its transactions, and a node without an index its blocks. */
 function Recent() {
-  const t = useText()
-  const { client, groupId, nodes } = useChain()
+  const { client, nodes } = useChain()
   // The list of nodes is renewed every few seconds, however fast the blocks come.
   const { value: assets, error } = useAnswer(() => client.index.tokens({ limit: 1 }), [nodes])
-  if (isWithoutIndex(error)) return <LatestBlocks />
+  if (isUnknownMethod(error)) return <LatestBlocks />
   if (assets === undefined) return <Loading error={error} />
-  if (assets.items.length > 0) {
-    const link = <a href={linkTo(groupId, 'audit')}>{t('allPayments')}</a>
-    return (
-      <RecentSentences
-        key="payments"
-        title={t('recentPayments')}
-        query={client.index.transfers}
-        size={LISTED}
-        empty={t('noPayments')}
-        link={link}
-      />
-    )
-  }
-  const link = <a href={linkTo(groupId, 'transactions')}>{t('allTransactions')}</a>
-  return (
-    <RecentSentences
-      title={t('recentTransactions')}
-      query={client.index.transactions}
-      size={LISTED}
-      empty={t('nothingHere')}
-      link={link}
-    />
-  )
+  const list = assets.items.length > 0 ? 'transfers' : 'transactions'
+  return <RecentSentences key={list} list={list} size={LISTED} />
 }
 
 function LatestBlocks() {
@@ -126,10 +108,7 @@ function LatestBlocks() {
   const chain = useChain()
   const { value, error } = useAnswer(() => loadBlocks(chain, chain.height, LISTED), [chain.height])
   return (
-    <Panel
-      title={t('latestBlocks')}
-      actions={<a href={linkTo(chain.groupId, 'blocks')}>{t('all')}</a>}
-    >
+    <Panel title={t('latestBlocks')} actions={<PageLink to="blocks" text={t('all')} />}>
       {value === undefined ? <Loading error={error} /> : <BlockTable blocks={value} />}
     </Panel>
   )

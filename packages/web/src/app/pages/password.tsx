@@ -1,10 +1,9 @@
 import { useState } from 'preact/hooks'
 import { callServer } from '../net/server.ts'
-import { Form, type FormValues } from '../parts/form.tsx'
+import { Form, type FormValues, TaskButton } from '../parts/form.tsx'
 import { Field, PageTitle, Panel } from '../parts/layout.tsx'
 import { PasswordFields } from '../parts/password-fields.tsx'
-import { TaskOutcome } from '../parts/task-outcome.tsx'
-import { useTask } from '../state/action.tsx'
+import { TaskOutcome, useTask } from '../state/action.tsx'
 import { useText } from '../state/language.ts'
 import { useSession } from '../state/session.ts'
 
@@ -17,26 +16,18 @@ export function PasswordPage() {
     task.run(async () => {
       await callServer('password', { password: text('present'), newPassword: text('password') })
       setChanges(changes + 1)
-      return { isGood: true, text: t('done') }
     })
   return (
     <>
       <PageTitle title={t('changePassword')} />
-      <Panel title={t('passwordOf', { name: user ?? '' })}>
+      <Panel title={t('passwordOf', { name: user })}>
         <Form key={changes} class="stack" onSend={save}>
           <Field label={t('presentPassword')}>
             <input name="present" type="password" required autoComplete="current-password" />
           </Field>
-          <PasswordFields
-            name="password"
-            label={t('nextPassword')}
-            again={t('passwordAgain')}
-            hint={t('passwordRule')}
-          />
+          <PasswordFields label={t('nextPassword')} />
           <div class="row">
-            <button type="submit" class="main" disabled={task.isBusy}>
-              {t('saveSetting')}
-            </button>
+            <TaskButton task={task} text={t('save')} class="main" />
           </div>
         </Form>
         <TaskOutcome task={task} />

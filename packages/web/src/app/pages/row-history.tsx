@@ -1,13 +1,15 @@
 import type { IndexedRowChange } from '@bcos-ts/protocol/internal/ports'
-import { cut, Time } from '../parts/chain-lists.tsx'
-import { Form } from '../parts/form.tsx'
+import { cut, NamedValue, Time } from '../parts/chain-lists.tsx'
+import { Form, InputField } from '../parts/form.tsx'
 import { IndexList, IndexNotice } from '../parts/index-list.tsx'
-import { Badge, Field, PageTitle } from '../parts/layout.tsx'
-import { BlockLink } from '../parts/references.tsx'
-import type { PageProps } from '../shell/page-props.ts'
+import { Badge, PageTitle } from '../parts/layout.tsx'
+import { BlockLink, PageLink } from '../parts/references.tsx'
+import { changeOf } from '../parts/transaction/row-changes.tsx'
 import { useChain } from '../state/chain.ts'
 import { useText } from '../state/language.ts'
-import { linkTo } from '../state/route.ts'
+import { linkTo, type PageProps } from '../state/route.ts'
+
+const TONES = { rowWasAdded: 'good', rowWasRemoved: 'bad', rowWasChanged: 'plain' } as const
 
 /** What each block did to a table, or to the rows of one key. */
 export function RowHistoryPage({ args: [table = '', key] }: PageProps) {
@@ -19,13 +21,11 @@ export function RowHistoryPage({ args: [table = '', key] }: PageProps) {
   return (
     <>
       <PageTitle title={t('historyOfTable', { name: table })}>
-        <a href={linkTo(groupId, 'table', table)}>{t('currentRows')}</a>
+        <PageLink to={['table', table]} text={t('currentRows')} />
       </PageTitle>
       <IndexNotice isAboutRows />
       <Form class="row" onSend={({ text }) => open(text('key'))}>
-        <Field label={t('rowKey')}>
-          <input name="key" defaultValue={key} />
-        </Field>
+        <InputField label={t('rowKey')} name="key" defaultValue={key} autoComplete="on" />
         <button type="submit">{t('filter')}</button>
       </Form>
       <IndexList
@@ -34,31 +34,14 @@ export function RowHistoryPage({ args: [table = '', key] }: PageProps) {
         filter={{ table, key }}
         report={['rows', (audit) => audit.rowChange]}
         columns={[
-          { title: t('time') },
-          { title: t('block'), kind: 'number' },
-          { title: t('rowKey') },
-          { title: t('change') },
-          { title: t('valueList') },
-        ]}
-        cells={(one) => [
-          <Time key="time" ms={one.time} />,
-          <BlockLink key="block" number={one.blockNumber} />,
-          <a key="key" href={linkTo(groupId, 'rows', table, one.key)}>
-            <bdi>{cut(one.key) || '""'}</bdi>
-          </a>,
-          <Badge
-            key="change"
-            tone={one.before === null ? 'good' : one.after === null ? 'bad' : 'plain'}
-          >
-            {t(
-              one.before === null
-                ? 'historyAdded'
-                : one.after === null
-                  ? 'historyRemoved'
-                  : 'historyChanged',
-            )}
-          </Badge>,
-          <Difference key="values" change={one} />,
+          [t('time'), (one) => <Time ms={one.time} />],
+          [t('block'), (one) => <BlockLink number={one.blockNumber} />, 'number'],
+          [
+            t('rowKey'),
+            (one) => <PageLink to={['rows', table, one.key]} text={cut(one.key) || '""'} />,
+          ],
+          [t('change'), (one) => <Badge tone={TONES[changeOf(one)]}>{t(changeOf(one))}</Badge>],
+          [t('valueList'), (one) => <Difference change={one} />],
         ]}
       />
     </>
@@ -73,23 +56,18 @@ function Difference({ change: { before, after } }: { readonly change: IndexedRow
   return (
     <dl class="event-values">
       {names.map((name) => (
-        <div key={name}>
-          <dt>
-            <bdi>{name}</bdi>
-          </dt>
-          <dd>
-            {old?.has(name) && (
-              <del>
-                <bdi>{cut(old.get(name)!)}</bdi>
-              </del>
-            )}{' '}
-            {now?.has(name) && (
-              <ins>
-                <bdi>{cut(now.get(name)!)}</bdi>
-              </ins>
-            )}
-          </dd>
-        </div>
+        <NamedValue key={name} name={name}>
+          {old?.has(name) && (
+            <del>
+              <bdi>{cut(old.get(name)!)}</bdi>
+            </del>
+          )}{' '}
+          {now?.has(name) && (
+            <ins>
+              <bdi>{cut(now.get(name)!)}</bdi>
+            </ins>
+          )}
+        </NamedValue>
       ))}
     </dl>
   )

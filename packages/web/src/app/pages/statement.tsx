@@ -1,29 +1,28 @@
-import { systemClock } from '@bcos-ts/common'
 import type { Holding, Movement, Statement } from '@bcos-ts/service/internal'
-import { useContext, useState } from 'preact/hooks'
+import { useState } from 'preact/hooks'
 import { fetchService, type Query, readService, serviceUrl } from '../net/service.ts'
 import { Waiting } from '../parts/business/cause.tsx'
-import { assetChoices, Choice, CHOICES_MS, partyChoices } from '../parts/business/fields.tsx'
+import { AssetField, Choice, partyChoices, useChoices } from '../parts/business/fields.tsx'
 import { Gaps } from '../parts/business/list.tsx'
 import { Reference } from '../parts/business/money-panels.tsx'
-import { assetText, invoiceText, partText, useWords } from '../parts/business/words.ts'
-import { Form, type FormValues } from '../parts/form.tsx'
-import { Facts, Field, PageTitle, Panel } from '../parts/layout.tsx'
+import { assetText, invoiceText, partText, todayText, useWords } from '../parts/business/words.ts'
+import { Form, type FormValues, InputField } from '../parts/form.tsx'
+import { Facts, PageTitle, Panel } from '../parts/layout.tsx'
 import { TransactionLink } from '../parts/references.tsx'
-import { Pager, Table } from '../parts/table.tsx'
+import { Table, usePages } from '../parts/table.tsx'
 import { groupedAmount, isPositive, sumOf } from '../state/amounts.ts'
 import { useChain } from '../state/chain.ts'
 import { download } from '../state/download.ts'
-import { translatorOf, useText, WordingContext } from '../state/language.ts'
-import { useService } from '../state/service.ts'
+import { useLanguage, useText } from '../state/language.ts'
 import { useSession } from '../state/session.ts'
+import { translatorOf } from '../state/translator.ts'
 import { useAnswer } from '../state/use-answer.ts'
 import { en, zh } from '../texts/statement.ts'
 
 const ROWS = 100
 const TRANSLATORS = { en: translatorOf(en, 'en'), zh: translatorOf(zh, 'zh') }
 
-const useStatementText = () => TRANSLATORS[useContext(WordingContext).language]
+const useStatementText = () => TRANSLATORS[useLanguage()]
 const isZero = (amount: string): boolean => !/[1-9]/.test(amount)
 const clockTime = (time: string): string => time.slice(0, 19).replace('T', ' ')
 
@@ -46,41 +45,34 @@ function queryOf({ text }: FormValues): Query {
 /** The balances and movements of one account in a period. */
 export function StatementPage() {
   const [t, s, words, { role }] = [useText(), useStatementText(), useWords(), useSession()]
-  const [parties, assets] = [
-    useService('parties', {}, CHOICES_MS),
-    useService('assets', {}, CHOICES_MS),
-  ]
+  const [parties, assets] = [useChoices('parties'), useChoices('assets')]
   const [query, setQuery] = useState<Query>()
-  const accounts = parties.value?.items
-    .filter(({ isOwn }) => isOwn || role !== 'clerk')
+  const accounts = parties.items
+    ?.filter(({ isOwn }) => isOwn || role !== 'clerk')
     .toSorted((a, b) => Number(b.isOwn) - Number(a.isOwn))
-  const now = new Date(systemClock.nowMs())
-  const today = new Date(now.getTime() - 60_000 * now.getTimezoneOffset())
-    .toISOString()
-    .slice(0, 10)
+  const today = todayText()
   return (
     <>
       <PageTitle title={t('statement')} />
       <Panel>
         <Form class="row" onSend={(values) => setQuery(queryOf(values))}>
-          <Choice label={s('account')} name="account" choices={partyChoices(words, accounts)} />
-          <Choice
-            label={words.b('asset')}
-            name="asset"
-            choices={assetChoices(words, assets.value?.items)}
+          <Choice label={t('account')} name="account" choices={partyChoices(words, accounts)} />
+          <AssetField assets={assets.items} />
+          <InputField
+            label={t('periodFrom')}
+            name="since"
+            type="date"
+            required
+            max={today}
+            defaultValue={`${today.slice(0, 8)}01`}
           />
-          <Field label={s('since')}>
-            <input
-              name="since"
-              type="date"
-              required
-              max={today}
-              defaultValue={`${today.slice(0, 8)}01`}
-            />
-          </Field>
-          <Field label={s('until')}>
-            <input name="until" type="date" required defaultValue={today} />
-          </Field>
+          <InputField
+            label={t('periodTo')}
+            name="until"
+            type="date"
+            required
+            defaultValue={today}
+          />
           <button type="submit" class="main">
             {s('show')}
           </button>
@@ -211,16 +203,16 @@ function Movements(statement: Statement) {
   const { start, end, opening, closing, timeZone, underWay } = statement
   const movements = withoutSpentLocks(statement.movements)
   const [t, s, { b, exactParty }] = [useText(), useStatementText(), useWords()]
-  const [first, setFirst] = useState(0)
+  const { shown, pager } = usePages(t('statement'), movements, ROWS)
   const balanceRow = (key: 'opening' | 'closing', time: string, { balance, locked }: Holding) => ({
     key,
     cells: [
       clockTime(time),
-      <strong key="kind">{s(key)}</strong>,
+      <strong>{s(key)}</strong>,
       '',
       '',
       isZero(locked) ? '' : s('locked', { amount: groupedAmount(locked) }),
-      <strong key="balance">{groupedAmount(balance)}</strong>,
+      <strong>{groupedAmount(balance)}</strong>,
     ],
   })
   const rowOf = (one: Movement) => ({
@@ -229,13 +221,11 @@ function Movements(statement: Statement) {
       one.transaction === undefined ? (
         clockTime(one.time)
       ) : (
-        <TransactionLink key="time" hash={one.transaction}>
-          {clockTime(one.time)}
-        </TransactionLink>
+        <TransactionLink hash={one.transaction}>{clockTime(one.time)}</TransactionLink>
       ),
-      <MovementKind key="kind" movement={one} />,
-      <bdi key="party">{exactParty(one.realParty ?? one.party?.name)}</bdi>,
-      <Labels key="labels" movement={one} />,
+      <MovementKind movement={one} />,
+      <bdi>{exactParty(one.realParty ?? one.party?.name)}</bdi>,
+      <Labels movement={one} />,
       changeText(one),
       groupedAmount(one.balance),
     ],
@@ -245,7 +235,7 @@ function Movements(statement: Statement) {
       <Table
         label={t('statement')}
         columns={[
-          { title: s('time') },
+          { title: t('time') },
           { title: s('kind') },
           { title: s('party') },
           { title: b('reference') },
@@ -254,21 +244,11 @@ function Movements(statement: Statement) {
         ]}
         rows={[
           balanceRow('opening', start, opening),
-          ...movements.slice(first, first + ROWS).map(rowOf),
+          ...shown.map(rowOf),
           balanceRow('closing', end, closing),
         ]}
       />
-      <Pager
-        label={t('statement')}
-        hasPrevious={first > 0}
-        hasNext={first + ROWS < movements.length}
-        onMove={(step) => setFirst(first + step * ROWS)}
-        text={t('range', {
-          from: first + 1,
-          to: Math.min(first + ROWS, movements.length),
-          all: movements.length,
-        })}
-      />
+      {pager}
       <UnderWay transfers={underWay} />
       <p class="note">{s('notes', { zone: timeZone })}</p>
     </>

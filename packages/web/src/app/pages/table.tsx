@@ -1,16 +1,16 @@
 import { Tables } from '@bcos-ts/sdk'
 import { useState } from 'preact/hooks'
 import { Loading, PageTitle, Panel } from '../parts/layout.tsx'
+import { PageLink } from '../parts/references.tsx'
 import { RowDialog } from '../parts/row-dialog.tsx'
 import { FilterForm, RowGrid } from '../parts/row-grid.tsx'
-import { Pager } from '../parts/table.tsx'
-import type { PageProps } from '../shell/page-props.ts'
+import { CursorPager, useCursors } from '../parts/table.tsx'
 import { useChain } from '../state/chain.ts'
 import { csvHead, csvLine } from '../state/csv.ts'
 import { download } from '../state/download.ts'
 import { useText } from '../state/language.ts'
 import { OnlyForWriters, useMayWrite } from '../state/rights.tsx'
-import { linkTo } from '../state/route.ts'
+import type { PageProps } from '../state/route.ts'
 import type { ShownRow } from '../state/row-change.ts'
 import { useReader } from '../state/signer.tsx'
 import { isNumber, readRows, type RowFilter, type TableSource } from '../state/table-rows.ts'
@@ -22,7 +22,7 @@ const EXPORT_PAGE = 1000
 /** The rows of a table, like a spreadsheet. */
 export function TablePage({ args: [name = ''] }: PageProps) {
   const t = useText()
-  const { client, groupId } = useChain()
+  const { client } = useChain()
   const reader = useReader()
   const table = useAnswer(
     async () => ({ found: await new Tables(client, reader).desc(name) }),
@@ -32,7 +32,7 @@ export function TablePage({ args: [name = ''] }: PageProps) {
   return (
     <>
       <PageTitle title={name}>
-        <a href={linkTo(groupId, 'rows', name)}>{t('rowHistory')}</a>
+        <PageLink to={['rows', name]} text={t('rowHistory')} />
       </PageTitle>
       {table.value === undefined && <Loading error={table.error} />}
       {table.value !== undefined && found === undefined && <p class="empty">{t('noSuchTable')}</p>}
@@ -54,10 +54,10 @@ interface RowsProps {
 function Rows({ source, columns }: RowsProps) {
   const t = useText()
   const [filter, setFilter] = useState<RowFilter>()
-  const [starts, setStarts] = useState<readonly string[]>([''])
+  const paging = useCursors()
   const [edited, setEdited] = useState<ShownRow | 'new'>()
   const mayChange = useMayWrite()
-  const position = starts.at(-1) ?? ''
+  const position = paging.cursor ?? ''
   const page = useAnswer(
     async () => ({ found: await readRows(source, position, { filter, count: PAGE }) }),
     [position, filter],
@@ -70,7 +70,7 @@ function Rows({ source, columns }: RowsProps) {
         columns={columns}
         onFilter={(chosen) => {
           setFilter(chosen)
-          setStarts([''])
+          paging.setCursors([])
         }}
       />
       <ComparisonNote filter={filter} />
@@ -94,13 +94,7 @@ function Rows({ source, columns }: RowsProps) {
           onEdit={mayChange ? setEdited : undefined}
         />
       )}
-      <Pager
-        label={source.name}
-        hasPrevious={starts.length > 1}
-        hasNext={next !== null}
-        onMove={(step) => setStarts(step === -1 ? starts.slice(0, -1) : [...starts, next ?? ''])}
-        text={t('pageNumber', { n: starts.length })}
-      />
+      <CursorPager label={source.name} {...{ paging, next }} />
       {edited !== undefined && (
         <RowDialog
           source={source}

@@ -1,15 +1,15 @@
 import type { TokenStandard } from '@bcos-ts/protocol/internal/ports'
 import { HIDDEN_ADDRESS } from '../hidden/read-hidden.ts'
+import { isUnknownMethod } from '../net/node-errors.ts'
 import { UnlockBar, UnlockedPayments } from '../parts/auditor-key.tsx'
 import { Amount, BalanceList, TokenLink, TransferList } from '../parts/chain-lists.tsx'
-import { IndexList, IndexNotice, isWithoutIndex } from '../parts/index-list.tsx'
+import { IndexList, IndexNotice } from '../parts/index-list.tsx'
 import { Facts, Loading, PageTitle, Panel } from '../parts/layout.tsx'
-import { AddressLink, Copyable } from '../parts/references.tsx'
-import type { PageProps } from '../shell/page-props.ts'
+import { AddressLink, Copyable, PageLink } from '../parts/references.tsx'
 import { useChain } from '../state/chain.ts'
 import { useTokenDetails } from '../state/index-pages.ts'
 import { useFormats, useText } from '../state/language.ts'
-import { linkTo } from '../state/route.ts'
+import type { PageProps } from '../state/route.ts'
 import { useAnswer } from '../state/use-answer.ts'
 import { addressIn } from './address.tsx'
 import { auditLink } from './audit.tsx'
@@ -24,7 +24,7 @@ function standardText(standard: TokenStandard, t: ReturnType<typeof useText>): s
 export function TokensPage() {
   const t = useText()
   const { number } = useFormats()
-  const { client, groupId } = useChain()
+  const { client } = useChain()
   const { value: probe } = useAnswer(
     () => client.call(HIDDEN_ADDRESS, HIDDEN_ADDRESS, new Uint8Array(4)),
     [client],
@@ -32,7 +32,7 @@ export function TokensPage() {
   return (
     <>
       <PageTitle title={t('assets')}>
-        {probe?.status === 0 && <a href={linkTo(groupId, 'hidden')}>{t('hiddenPayments')}</a>}
+        {probe?.status === 0 && <PageLink to="hidden" text={t('hiddenPayments')} />}
       </PageTitle>
       <IndexNotice />
       <IndexList
@@ -40,18 +40,22 @@ export function TokensPage() {
         query={client.index.tokens}
         filter={{ order: 'oldest' }}
         columns={[
-          { title: t('token') },
-          { title: t('tokenStandard'), kind: 'minor' },
-          { title: t('supply'), kind: 'number' },
-          { title: t('holdings'), kind: 'number' },
-          { title: t('payments'), kind: 'number' },
-        ]}
-        cells={({ address, standard, supply, balances, transfers, asset }) => [
-          <TokenLink key="token" address={address} asset={asset} />,
-          standardText(standard, t),
-          <Amount key="supply" token={address} amount={supply} asset={asset} />,
-          standard === 'hidden' ? t('amountHidden') : number(balances),
-          number(transfers),
+          [t('token'), ({ address, asset }) => <TokenLink address={address} asset={asset} />],
+          [t('tokenStandard'), ({ standard }) => standardText(standard, t), 'minor'],
+          [
+            t('supply'),
+            ({ address, supply, asset }) => (
+              <Amount token={address} amount={supply} asset={asset} />
+            ),
+            'number',
+          ],
+          [
+            t('holdings'),
+            ({ standard, balances }) =>
+              standard === 'hidden' ? t('amountHidden') : number(balances),
+            'number',
+          ],
+          [t('payments'), ({ transfers }) => number(transfers), 'number'],
         ]}
       />
       {probe?.status === 0 && <UnlockedPayments />}
@@ -91,12 +95,12 @@ function Token({ address }: { readonly address: string }) {
         <a href={auditLink(groupId, { contract: address })}>{t('filterInAudit')}</a>
       </PageTitle>
       <IndexNotice />
-      {!isWithoutIndex(error) && <Loading error={error} isQuiet />}
+      {!isUnknownMethod(error) && <Loading error={error} isQuiet />}
       <Panel>
         <Facts
           facts={[
-            [t('address'), <Copyable key="address" text={address} />],
-            [t('contract'), <AddressLink key="contract" address={address} />],
+            [t('address'), <Copyable text={address} />],
+            [t('contract'), <AddressLink address={address} />],
             [t('deployedBy'), creation ? <AddressLink address={creation.sender} /> : undefined],
             [t('tokenStandard'), token ? standardText(token.standard, t) : undefined],
             [t('tokenSymbol'), symbol && <bdi>{symbol}</bdi>],

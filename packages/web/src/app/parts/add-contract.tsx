@@ -1,13 +1,12 @@
-import { messageOf } from '@bcos-ts/common/internal'
 import { parseAbi } from '@bcos-ts/protocol/abi'
 import { Cns } from '@bcos-ts/sdk'
 import { disputeOfName } from '@bcos-ts/sdk/internal'
-import { useState } from 'preact/hooks'
+import { useTask } from '../state/action.tsx'
 import { type Chain, useChain } from '../state/chain.ts'
 import { keepContract, type KeptContract } from '../state/kept-contracts.ts'
 import { useText } from '../state/language.ts'
 import { useReader } from '../state/signer.tsx'
-import { Form, type FormValues } from './form.tsx'
+import { Form, type FormValues, InputField } from './form.tsx'
 import { Field, Panel } from './layout.tsx'
 
 /** Adds a contract that another user has deployed: by its name on the chain, or by its ABI. */
@@ -22,32 +21,26 @@ export function AddContractPanel({
   const t = useText()
   const chain = useChain()
   const reader = useReader()
-  const [problem, setProblem] = useState('')
-  const add = async (values: FormValues): Promise<void> => {
-    const text = (name: string): string => values.text(name).trim()
-    try {
+  const { outcome, run } = useTask()
+  const add = (values: FormValues): Promise<void> =>
+    run(async () => {
+      const text = (name: string): string => values.text(name).trim()
+
       const cns = new Cns({ client: chain.client, account: reader })
       const found =
         text('abi') === '' ? await registered(chain, cns, text('name')) : typed(text, address)
-      if (found === undefined) return setProblem(t('notRegistered'))
+      if (found === undefined) throw new Error(t('notRegistered'))
       keepContract(chain, found)
-      setProblem('')
       values.clear()
       onAdded()
-    } catch (error) {
-      setProblem(messageOf(error))
-    }
-    return undefined
-  }
+    })
   return (
     <Panel title={t('addContract')}>
       <p>{t('addContractText')}</p>
       <details>
         <summary>{t('showForm')}</summary>
         <Form class="stack" onSend={add}>
-          <Field label={t('contractName')}>
-            <input name="name" required autoComplete="off" />
-          </Field>
+          <InputField label={t('contractName')} name="name" required />
           {address === undefined && (
             <Field label={t('address')} hint={t('withAbi')}>
               <input name="address" pattern="0x[0-9a-fA-F]{40}" autoComplete="off" />
@@ -57,7 +50,7 @@ export function AddContractPanel({
             <textarea name="abi" rows={3} spellcheck={false} />
           </Field>
           <p role="alert" class="bad">
-            {problem}
+            {outcome?.isGood === false && outcome.text}
           </p>
           <button type="submit">{t('add')}</button>
         </Form>

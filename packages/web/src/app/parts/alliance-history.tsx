@@ -1,25 +1,25 @@
 import { type AllianceView, type HistoryEvent, historyText } from '@bcos-ts/alliance/internal'
-import { useContext, useState } from 'preact/hooks'
 import { alliance } from '../net/alliance.ts'
-import { useFormats, WordingContext } from '../state/language.ts'
+import { useFormats, useLanguage, useText } from '../state/language.ts'
 import { linkTo } from '../state/route.ts'
-import { useAnswer, usePeriodic } from '../state/use-answer.ts'
+import { useRepeatedAnswer } from '../state/use-answer.ts'
 import { HISTORY_ZH } from '../texts/alliance.ts'
 import { Loading, Panel } from './layout.tsx'
-import { Pager, Table } from './table.tsx'
+import { CursorPager, ItemTable, useCursors } from './table.tsx'
 
 const REFRESH_MS = 10_000
 const PAGE = 20
 
 /** Who did what in the alliance, the newest first. */
 export function HistoryPanel({ view }: { readonly view: AllianceView }) {
-  const { t, language } = useContext(WordingContext)
+  const [t, language] = [useText(), useLanguage()]
   const { time, number } = useFormats()
-  const [page, setPage] = useState(0)
+  const paging = useCursors<number>()
+  const first = paging.cursor ?? 0
+  const end = first + PAGE
   const names = view.members.map(({ displayName }) => displayName).join()
   const inputs = [view.version, view.invitations.length, names]
-  const { value, error, reload } = useAnswer(() => alliance.history(), inputs)
-  usePeriodic(async () => reload(), REFRESH_MS, [])
+  const { value, error } = useRepeatedAnswer(() => alliance.history(), inputs, REFRESH_MS)
   const events = (value ?? []).toReversed()
   const sentence = (event: HistoryEvent): string =>
     language === 'zh'
@@ -35,37 +35,29 @@ export function HistoryPanel({ view }: { readonly view: AllianceView }) {
     <Panel title={t('allianceHistory')}>
       <Loading error={error} isQuiet={value !== undefined} />
       {value !== undefined && (
-        <Table
+        <ItemTable
           label={t('allianceHistory')}
+          items={events.slice(first, end)}
           columns={[
-            { title: t('time') },
-            { title: t('event') },
-            { title: t('block'), kind: 'number' },
-          ]}
-          rows={events.slice(page * PAGE, (page + 1) * PAGE).map((event, index) => ({
-            key: events.length - page * PAGE - index,
-            cells: [
-              time(event.timeMs),
-              <span key="text" class="wrapping">
-                {sentence(event)}
-              </span>,
-              event.block === undefined ? (
-                '—'
-              ) : (
-                <a key="block" href={linkTo(1, 'block', event.block)}>
-                  {number(event.block)}
-                </a>
-              ),
+            [t('time'), (event) => time(event.timeMs)],
+            [t('event'), (event) => <span class="long">{sentence(event)}</span>],
+            [
+              t('block'),
+              (event) =>
+                event.block === undefined ? (
+                  '—'
+                ) : (
+                  <a href={linkTo(1, 'block', event.block)}>{number(event.block)}</a>
+                ),
+              'number',
             ],
-          }))}
+          ]}
         />
       )}
-      <Pager
+      <CursorPager
         label={t('historyPages')}
-        hasPrevious={page > 0}
-        hasNext={(page + 1) * PAGE < events.length}
-        onMove={(step) => setPage(page + step)}
-        text={t('pageNumber', { n: page + 1 })}
+        paging={paging}
+        next={end < events.length ? end : null}
       />
     </Panel>
   )

@@ -9,6 +9,7 @@ import { auditOf } from '../state/index-pages.ts'
 import { useText } from '../state/language.ts'
 import { organisationsOf } from '../state/names.ts'
 import { useAnswer } from '../state/use-answer.ts'
+import { Form, optionsOf } from './form.tsx'
 import { Field } from './layout.tsx'
 
 /** The conditions as they are typed, by name. */
@@ -39,20 +40,13 @@ export function AuditForm(props: {
   const moves: readonly Choice[] =
     kind === 'payments'
       ? [
-          ['paid', t('partPaid')],
-          ['received', t('partReceived')],
+          ['paid', t('payer')],
+          ['received', t('payee')],
         ]
       : []
   const zone = new Intl.DateTimeFormat().resolvedOptions().timeZone
   return (
-    <form
-      class="audit"
-      aria-label={t('auditConditions')}
-      onSubmit={(event) => {
-        event.preventDefault()
-        onSend(fields)
-      }}
-    >
+    <Form class="audit" aria-label={t('auditConditions')} onSend={() => onSend(fields)}>
       {select(
         'organisation',
         t('organisation'),
@@ -75,7 +69,7 @@ export function AuditForm(props: {
       <button type="submit" class="main">
         {t('find')}
       </button>
-    </form>
+    </Form>
   )
 }
 
@@ -154,7 +148,8 @@ function controlsOf(
       clears?: readonly string[],
     ) => {
       const value = fields[name] ?? ''
-      const all = choices.some(([one]) => one === value) ? choices : [...choices, [value, value]]
+      const texts = new Map(choices)
+      if (!texts.has(value)) texts.set(value, value)
       return (
         <Field label={label}>
           <select
@@ -162,11 +157,7 @@ function controlsOf(
             value={value}
             onChange={({ currentTarget }) => set(name, currentTarget.value, clears)}
           >
-            {all.map(([one, text]) => (
-              <option key={one} value={one}>
-                {text}
-              </option>
-            ))}
+            {optionsOf([...texts.keys()], (one) => texts.get(one) ?? one)}
           </select>
         </Field>
       )

@@ -9,8 +9,9 @@ import { useReader } from '../state/signer.tsx'
 import { useUnlock } from '../state/unlock.tsx'
 import { useAnswer } from '../state/use-answer.ts'
 import { TransferList } from './chain-lists.tsx'
-import { Form, type FormValues } from './form.tsx'
-import { Field, Loading, Panel } from './layout.tsx'
+import { Form, type FormValues, InputField } from './form.tsx'
+import { Loading, Panel } from './layout.tsx'
+import { FilePasswordField } from './password-fields.tsx'
 
 /** Unlocks with the keys of the organisation, or locks again. It is absent if the user can do neither. */
 export function UnlockBar() {
@@ -62,7 +63,7 @@ export function AuditorKey() {
   if (assets === undefined || assets.items.length === 0) return null
   if (key !== undefined) return <UnlockBar />
   const load = async (values: FormValues): Promise<void> => {
-    const file = { key: (await values.file('key')) ?? utf8(''), password: values.text('password') }
+    const file = { key: (await values.bytes('key')) ?? utf8(''), password: values.text('password') }
     try {
       // Shows a wrong password here, and not in the list.
       await readHidden(
@@ -78,12 +79,8 @@ export function AuditorKey() {
   const form = (
     <>
       <Form class="row" onSend={load}>
-        <Field label={t('hiddenKey')}>
-          <input name="key" type="file" required />
-        </Field>
-        <Field label={t('keyFilePassword')} hint={t('ifEncrypted')}>
-          <input name="password" type="password" autoComplete="off" />
-        </Field>
+        <InputField label={t('hiddenKey')} name="key" type="file" required />
+        <FilePasswordField />
         <button type="submit">{t('auditorKeyLoad')}</button>
       </Form>
       <Loading error={error} isQuiet />

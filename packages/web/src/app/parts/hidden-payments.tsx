@@ -9,20 +9,21 @@ import {
   HIDDEN_ADDRESS,
   type HiddenAnswer,
   type HiddenQuestion,
+  type KeyFile,
   readHidden,
 } from '../hidden/read-hidden.ts'
 import { useChain } from '../state/chain.ts'
 import { csvHead, csvLine } from '../state/csv.ts'
 import { download } from '../state/download.ts'
 import { useText } from '../state/language.ts'
-import { linkTo } from '../state/route.ts'
 import { useReader } from '../state/signer.tsx'
-import { type KeyFile, useUnlock } from '../state/unlock.tsx'
+import { useUnlock } from '../state/unlock.tsx'
 import { Amount } from './chain-lists.tsx'
-import { Form, type FormValues } from './form.tsx'
+import { Form, type FormValues, InputField } from './form.tsx'
 import { Badge, Field, Loading, Panel } from './layout.tsx'
-import { AddressLink, BlockLink } from './references.tsx'
-import { Pager, Table } from './table.tsx'
+import { FilePasswordField } from './password-fields.tsx'
+import { AddressLink, BlockLink, PageLink } from './references.tsx'
+import { ItemTable, usePages } from './table.tsx'
 
 const PAGE = 100
 
@@ -63,7 +64,7 @@ function Detail({ record }: { readonly record: Listed }) {
 /** For a successful transaction with hidden payments. Nothing for any other. */
 export function HiddenPaymentsOf({ receipt }: { readonly receipt: TransactionReceipt }) {
   const t = useText()
-  const { groupId, suite } = useChain()
+  const { suite } = useChain()
   const { blockNumber, status, to } = receipt
   const logs = receipt.logs.filter(({ address }) => address === HIDDEN_ADDRESS)
   // Payments of version 1 have no log.
@@ -75,10 +76,7 @@ export function HiddenPaymentsOf({ receipt }: { readonly receipt: TransactionRec
   if (status !== 0 || (logs.length === 0 && input === undefined)) return null
   const question = { blockNumber, input, logs }
   return (
-    <Panel
-      title={t('hiddenPayments')}
-      actions={<a href={linkTo(groupId, 'hidden')}>{t('hiddenAll')}</a>}
-    >
+    <Panel title={t('hiddenPayments')} actions={<PageLink to="hidden" text={t('hiddenAll')} />}>
       <HiddenReader questionOf={() => question} question={question} />
     </Panel>
   )
@@ -97,15 +95,9 @@ export function HiddenAssetPanel() {
     <Panel title={t('hiddenAll')}>
       <HiddenReader questionOf={assetQuestionOf}>
         <div class="row">
-          <Field label={t('hiddenAsset')}>
-            <input name="asset" required autoComplete="off" spellcheck={false} />
-          </Field>
-          <Field label={t('hiddenFrom')}>
-            <input name="from" type="number" min={0} />
-          </Field>
-          <Field label={t('hiddenTo')}>
-            <input name="to" type="number" min={0} />
-          </Field>
+          <InputField label={t('hiddenAsset')} name="asset" required spellcheck={false} />
+          <InputField label={t('hiddenFrom')} name="from" type="number" min={0} />
+          <InputField label={t('hiddenTo')} name="to" type="number" min={0} />
         </div>
       </HiddenReader>
     </Panel>
@@ -151,7 +143,7 @@ function HiddenReader(props: {
     else if (props.question !== undefined && answer === undefined) void ask(loaded, props.question)
   }, [loaded])
   const read = async (values: FormValues): Promise<void> => {
-    const chosen = await values.file('key')
+    const chosen = await values.bytes('key')
     const file = chosen === undefined ? loaded : { key: chosen, password: values.text('password') }
     if (file !== undefined) await ask(file, props.questionOf(values))
   }
@@ -164,9 +156,7 @@ function HiddenReader(props: {
           <Field label={t('hiddenKey')}>
             <input name="key" type="file" required={loaded === undefined} />
           </Field>
-          <Field label={t('keyFilePassword')} hint={t('ifEncrypted')}>
-            <input name="password" type="password" autoComplete="off" />
-          </Field>
+          <FilePasswordField />
           <button type="submit" class="main" disabled={reads !== undefined}>
             {t('hiddenRead')}
           </button>
@@ -229,56 +219,42 @@ export function Records({
 }) {
   const t = useText()
   const { client } = useChain()
-  const [first, setFirst] = useState(0)
+  const { shown, pager } = usePages(t('hiddenPayments'), records, PAGE)
   const [error, setError] = useState<unknown>()
   return (
     <>
-      <Table
+      <ItemTable
         label={t('hiddenPayments')}
+        items={shown}
         columns={[
-          ...(hasNumbers ? [{ title: t('recordField') }] : []),
-          { title: t('block') },
-          { title: t('hiddenKind') },
-          { title: t('hiddenAmount'), kind: 'number' },
-          { title: t('hiddenAsset'), kind: 'minor' },
-          { title: t('from') },
-          { title: t('to') },
-          { title: t('hiddenDetail'), kind: 'minor' },
-        ]}
-        rows={records.slice(first, first + PAGE).map((one, key) => ({
-          key,
-          cells: [
-            ...(hasNumbers ? [one.index] : []),
-            <BlockLink key="block" number={one.blockNumber} />,
-            <Badge key="kind">{t(`${one.kind}Record`)}</Badge>,
-            one.isMovement !== false && (
-              <HiddenAmount key="amount" asset={one.asset} units={one.amount} />
-            ),
-            <bdi key="asset">{shownName(one.asset)}</bdi>,
-            BigInt(one.from) > 0n && <AddressLink key="from" address={one.from} />,
-            BigInt(one.to) > 0n && <AddressLink key="to" address={one.to} />,
-            (one.detail !== undefined || BigInt(one.memo) > 0n) && (
-              <bdi key="detail" class="code long">
-                <Detail record={one} /> {BigInt(one.memo) > 0n && one.memo}
-              </bdi>
-            ),
+          [t('recordField'), (one) => hasNumbers && one.index],
+          [t('block'), (one) => <BlockLink number={one.blockNumber} />],
+          [t('hiddenKind'), (one) => <Badge>{t(`${one.kind}Record`)}</Badge>],
+          [
+            t('amount'),
+            (one) =>
+              one.isMovement !== false && <HiddenAmount asset={one.asset} units={one.amount} />,
+            'number',
           ],
-        }))}
+          [t('hiddenAsset'), (one) => <bdi>{shownName(one.asset)}</bdi>, 'minor'],
+          [t('from'), (one) => BigInt(one.from) > 0n && <AddressLink address={one.from} />],
+          [t('to'), (one) => BigInt(one.to) > 0n && <AddressLink address={one.to} />],
+          [
+            t('details'),
+            (one) =>
+              (one.detail !== undefined || BigInt(one.memo) > 0n) && (
+                <bdi class="code long">
+                  <Detail record={one} /> {BigInt(one.memo) > 0n && one.memo}
+                </bdi>
+              ),
+            'minor',
+          ],
+        ]}
       />
       {records.some(({ amount }) => amount === undefined) && (
         <p class="note">{t('hiddenUnread')}</p>
       )}
-      <Pager
-        label={t('hiddenPayments')}
-        hasPrevious={first > 0}
-        hasNext={first + PAGE < records.length}
-        onMove={(step) => setFirst(first + step * PAGE)}
-        text={t('range', {
-          from: first + 1,
-          to: Math.min(first + PAGE, records.length),
-          all: records.length,
-        })}
-      />
+      {pager}
       {records.length > 0 && (
         <button type="button" onClick={() => void saveCsv(client, records).catch(setError)}>
           {t('exportCsv')}

@@ -21,11 +21,12 @@ import { useMayWrite } from '../state/rights.tsx'
 import { useReader } from '../state/signer.tsx'
 import { useAnswer } from '../state/use-answer.ts'
 import { AuditorNotice } from './business/cause.tsx'
-import { Form, type FormValues } from './form.tsx'
+import { Form, type FormValues, optionsOf } from './form.tsx'
 import { Backing, HiddenAmount, Records } from './hidden-payments.tsx'
 import { Badge, Facts, Field, Panel } from './layout.tsx'
+import { FilePasswordField } from './password-fields.tsx'
 import { AddressLink } from './references.tsx'
-import { Table } from './table.tsx'
+import { ItemTable } from './table.tsx'
 
 const WITHOUT_SETTLEMENT: readonly Act[] = ['show', 'open', 'collect', 'pay', 'withdraw']
 const FILES: ReadonlySet<ActField> = new Set(['priceKey', 'newKey', 'answer', 'change'])
@@ -91,13 +92,9 @@ export function HiddenWalletPanel() {
     >
       <Form class="stack" aria-label={t('wallet')} onSend={send}>
         <div class="row">
-          <Field label={t('walletAct')}>
+          <Field label={t('action')}>
             <select value={act} onChange={(event) => onChoose(event.currentTarget.value)}>
-              {acts.map((one) => (
-                <option key={one} value={one}>
-                  {t(`${one}Act`)}
-                </option>
-              ))}
+              {optionsOf(acts, (one) => t(`${one}Act`))}
             </select>
           </Field>
           <Field label={t('walletAsset')}>
@@ -106,9 +103,7 @@ export function HiddenWalletPanel() {
           <Field label={t(keyLabel)}>
             <input name="key" type="file" required disabled={!needsKey(act)} />
           </Field>
-          <Field label={t('keyFilePassword')} hint={t('ifEncrypted')}>
-            <input name="password" type="password" autoComplete="off" />
-          </Field>
+          <FilePasswordField />
         </div>
         <ActFields act={act} isBusy={action.isBusy || task.isBusy} />
       </Form>
@@ -186,33 +181,30 @@ function Account(props: NonNullable<ActResult['account']> & { readonly asset: st
       {balance.isPaused === true && <p class="notice warning">{t('walletPaused')}</p>}
       <Backing backing={backing} />
       {waiting.length > 0 && (
-        <Table
+        <ItemTable
           label={t('offerRecord')}
+          items={waiting}
+          keyOf={({ id }) => id}
           columns={[
-            { title: t('offerField') },
-            { title: t('hiddenAmount'), kind: 'number' },
-            { title: t('from') },
-            { title: t('to') },
-            { title: t('walletExpires') },
-            { title: t('hiddenDetail'), kind: 'minor' },
-          ]}
-          rows={waiting.map(({ id, amount, from, to, state, expiresAt, contract, call }) => ({
-            key: id,
-            cells: [
-              <span key="id" class="code long">
-                {id}
-              </span>,
-              money(amount),
-              <AddressLink key="from" address={from} />,
-              <AddressLink key="to" address={to} />,
-              state === 'open' && expiresAt > systemClock.nowMs() ? (
-                time(expiresAt)
-              ) : (
-                <Badge key="state">{t('walletLapsed')}</Badge>
-              ),
-              <bdi key="call" class="code long">{`${contract}.${call}`}</bdi>,
+            [t('offerField'), ({ id }) => <span class="code long">{id}</span>],
+            [t('amount'), ({ amount }) => money(amount), 'number'],
+            [t('from'), ({ from }) => <AddressLink address={from} />],
+            [t('to'), ({ to }) => <AddressLink address={to} />],
+            [
+              t('walletExpires'),
+              ({ state, expiresAt }) =>
+                state === 'open' && expiresAt > systemClock.nowMs() ? (
+                  time(expiresAt)
+                ) : (
+                  <Badge>{t('walletLapsed')}</Badge>
+                ),
             ],
-          }))}
+            [
+              t('details'),
+              ({ contract, call }) => <bdi class="code long">{`${contract}.${call}`}</bdi>,
+              'minor',
+            ],
+          ]}
         />
       )}
       <Records records={history.map(withKind)} hasNumbers />
@@ -234,9 +226,9 @@ async function run(
     seenNotice,
     time: { nowMs: systemClock.nowMs(), blockMs: Number(timestamp) },
     texts: Object.fromEntries(ACTS[act].map((field) => [field, values.text(field).trim()])),
-    file: await values.file('file'),
+    file: await values.bytes('file'),
   }
-  const key = (await values.file('key')) ?? utf8('')
+  const key = (await values.bytes('key')) ?? utf8('')
   const job = { key, password: values.text('password'), suite: suite.name, question }
   const { done } = await readHidden({ client, account }, job)
   if (done?.answer !== undefined) download(new Blob([done.answer]), `${act}.txt`)
@@ -248,10 +240,9 @@ async function run(
   return done
 }
 
-async function saveNewKey(): Promise<Outcome> {
+async function saveNewKey(): Promise<void> {
   const { newViewingKeyFile } = await import('../state/key-files.ts')
   const file = newViewingKeyFile()
   await backUpKey('viewing', () => Promise.resolve(file))
   download(new Blob([file]), 'viewing.pem')
-  return { isGood: true, text: '' }
 }

@@ -2,7 +2,7 @@
  * A list of the index with its pages, its export, and what keeps it from being complete.
  * @module
  */
-import { isBcosError, systemTimers } from '@bcos-ts/common'
+import { systemTimers } from '@bcos-ts/common'
 import type { PageFilter } from '@bcos-ts/protocol/ports'
 import { whyOutdated } from '@bcos-ts/sdk/internal'
 import {
@@ -15,6 +15,7 @@ import {
 } from '@bcos-ts/sdk/internal/audit'
 import type { ComponentChildren } from 'preact'
 import { useEffect, useRef, useState } from 'preact/hooks'
+import { isUnknownMethod } from '../net/node-errors.ts'
 import { useTask } from '../state/action.tsx'
 import { useChain } from '../state/chain.ts'
 import { download } from '../state/download.ts'
@@ -22,32 +23,23 @@ import { useDecimalsReader } from '../state/hidden-assets.ts'
 import { type IndexPages, type Query, useIndexPages } from '../state/index-pages.ts'
 import { useText } from '../state/language.ts'
 import { ownersOf } from '../state/names.ts'
-import { useAnswer, usePeriodic, useRepeatedAnswer } from '../state/use-answer.ts'
+import { useRepeatedAnswer } from '../state/use-answer.ts'
+import { TaskButton } from './form.tsx'
 import { GapNotices } from './gap-notices.tsx'
 import { Loading, Panel } from './layout.tsx'
-import { type Column, Pager, Table } from './table.tsx'
+import { type ItemColumn, ItemTable, Pager } from './table.tsx'
 
 /** One event can have thousands of transfers. */
 const ROWS_MAX = 100
 const STATUS_MS = 2000
 /** A browser holds the whole file in memory. */
 const EXPORT_LINES_MAX = 500_000
-/** Errors of JSON-RPC from a node without an index. */
-const NO_INDEX: ReadonlySet<unknown> = new Set([-32_601, -100_010])
-
-/** Only the first items of a list, with a link to all of them. */
-export interface Preview {
-  readonly size: number
-  readonly empty: string
-  readonly link: ComponentChildren
-}
 
 interface ListProps<TFilter, T> {
   readonly title: string
   readonly query: Query<TFilter, T>
   readonly filter: NoInfer<TFilter>
-  readonly columns: readonly Column[]
-  readonly cells: (item: T) => readonly ComponentChildren[]
+  readonly columns: readonly ItemColumn<NoInfer<T>>[]
   /** The name of the exported file, and the line of an item in it. */
   readonly report?: readonly [
     name: string,
@@ -55,44 +47,33 @@ interface ListProps<TFilter, T> {
   ]
   /** Whether a list without items is left out. */
   readonly isOptional?: boolean | undefined
-  readonly preview?: Preview | undefined
 }
 
-export function IndexList<TFilter extends PageFilter, T>(props: ListProps<TFilter, T>) {
-  const { preview } = props
-  return preview === undefined ? <PagedList {...props} /> : <PreviewList {...props} {...preview} />
-}
-
-function PreviewList<TFilter extends PageFilter, T>(props: ListProps<TFilter, T> & Preview) {
-  const { title, query, filter, columns, cells, size, empty, link } = props
-  const { items, gaps, error, isSearching } = useIndexPages(query, filter, size)
-  if (isWithoutIndex(error)) return null
+/** Only the first items of a list, with a link to all of them. `children` is shown once there are items, or surely none. */
+export function PreviewPanel(props: {
+  readonly title: string
+  readonly link: ComponentChildren
+  readonly pages: IndexPages<unknown>
+  readonly children: ComponentChildren
+}) {
+  const { items, gaps, error, isSearching } = props.pages
+  const isLoading = items === undefined || (isSearching && items.length === 0)
   return (
-    <Panel title={title} actions={link}>
+    <Panel title={props.title} actions={props.link}>
       {/* Fees are no business, and a row says itself that its amount is hidden. */}
       <GapNotices gaps={gaps.filter(({ kind }) => kind !== 'fees' && kind !== 'hidden-amounts')} />
-      {items === undefined || (isSearching && items.length === 0) ? (
-        <Loading error={error} />
-      ) : (
-        <div class="index-list">
-          <Table
-            label={title}
-            {...{ columns, empty }}
-            rows={items.slice(0, size).map((item, key) => ({ key, cells: cells(item) }))}
-          />
-        </div>
-      )}
+      {isLoading ? <Loading error={error} /> : props.children}
     </Panel>
   )
 }
 
-function PagedList<TFilter extends PageFilter, T>(props: ListProps<TFilter, T>) {
+export function IndexList<TFilter extends PageFilter, T>(props: ListProps<TFilter, T>) {
   const t = useText()
-  const { title, query, filter, columns, cells, report, isOptional = false } = props
+  const { title, query, filter, columns, report, isOptional = false } = props
   const { items, gaps, error, isSearching, number, hasNext, move } = useIndexPages(query, filter)
   const hasItems = items !== undefined && items.length > 0
   const isEmpty = isSurelyEmpty({ items, gaps, number, error })
-  if (isWithoutIndex(error) || (isOptional && isEmpty)) return null
+  if (isUnknownMethod(error) || (isOptional && isEmpty)) return null
   return (
     <Panel
       title={title}
@@ -102,14 +83,12 @@ function PagedList<TFilter extends PageFilter, T>(props: ListProps<TFilter, T>) 
       <GapNotices gaps={gaps} />
       {(hasItems || (!isSearching && error === undefined)) && (
         <div class="index-list">
-          <Table
+          <ItemTable
             label={title}
             columns={columns}
             hasCards
             empty={t('nothingFound')}
-            rows={(items ?? [])
-              .slice(0, ROWS_MAX)
-              .map((item, key) => ({ key, cells: cells(item) }))}
+            items={(items ?? []).slice(0, ROWS_MAX)}
           />
         </div>
       )}
@@ -183,29 +162,27 @@ function ExportButton<TFilter extends PageFilter, T>(
       <span role="status" class={task.outcome?.isGood === false ? 'problem' : 'note'}>
         {task.isBusy ? t('exporting', { n: lines }) : task.outcome?.text}
       </span>
-      <button type="button" disabled={task.isBusy} onClick={() => void task.run(save)}>
-        {t('exportCsv')}
-      </button>
+      <TaskButton task={task} text={t('exportCsv')} onClick={() => task.run(save)} />
     </span>
   )
 }
-
-export const isWithoutIndex = (error: unknown): boolean =>
-  isBcosError(error, 'SDK_RPC_ERROR') && NO_INDEX.has(error.details['rpcCode'])
 
 /** Says when lists are missing or not complete. Every page with lists of the index has it once. */
 export function IndexNotice({ isAboutRows = false }: { readonly isAboutRows?: boolean }) {
   const t = useText()
   const { client, hasAlliance } = useChain()
-  const { value: status, error, reload } = useAnswer(() => client.index.status(), [client])
-  usePeriodic(async () => reload(), STATUS_MS, [])
+  const { value: status, error } = useRepeatedAnswer(
+    () => client.index.status(),
+    [client],
+    STATUS_MS,
+  )
   // Outside an alliance, the node can be a query server, which has no peers to compare with.
   const outdated = useRepeatedAnswer(
     async () => (hasAlliance ? whyOutdated(client, systemTimers) : undefined),
     [client],
     STATUS_MS,
   ).value
-  if (isWithoutIndex(error)) return <p class="notice warning">{t('noIndex')}</p>
+  if (isUnknownMethod(error)) return <p class="notice warning">{t('noIndex')}</p>
   if (status === undefined) return null
   const { indexedBlock: n, latestBlock: all, problem, rowsFrom } = status
   if (problem !== null) return <p class="notice bad">{t('indexStopped', { n, reason: problem })}</p>

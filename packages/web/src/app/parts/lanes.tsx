@@ -1,9 +1,10 @@
-import { isBcosError } from '@bcos-ts/common'
 import { useState } from 'preact/hooks'
+import { unlessRefused } from '../net/node-errors.ts'
 import { useChain } from '../state/chain.ts'
 import { type LaneBar, type LanePicture, pictureOf, readSegments } from '../state/lanes.ts'
 import { useFormats, useText } from '../state/language.ts'
 import { useAnswer } from '../state/use-answer.ts'
+import { optionsOf } from './form.tsx'
 import { Panel } from './layout.tsx'
 
 const LANES: readonly number[] = [2, 4, 8]
@@ -17,13 +18,11 @@ export function LanesPanel({ number }: { readonly number: number }) {
   const { client } = useChain()
   const [lanes, setLanes] = useState(4)
   const answer = useAnswer(async () => {
-    try {
-      return readSegments(await client.request('getBlockLanes', `0x${number.toString(16)}`))
-    } catch (error) {
-      // Other implementations do not have this method.
-      if (isBcosError(error, 'SDK_RPC_ERROR')) return undefined
-      throw error
-    }
+    // Other implementations do not have this method.
+    const segments = await unlessRefused(
+      client.request('getBlockLanes', `0x${number.toString(16)}`),
+    )
+    return readSegments(segments)
   }, [number])
   if (answer.value === undefined) return null
   const picture = pictureOf(answer.value, lanes)
@@ -38,11 +37,7 @@ export function LanesPanel({ number }: { readonly number: number }) {
           value={lanes}
           onChange={({ currentTarget }) => setLanes(Number(currentTarget.value))}
         >
-          {LANES.map((one) => (
-            <option key={one} value={one}>
-              {t('lanesOf', { n: one })}
-            </option>
-          ))}
+          {optionsOf(LANES, (one) => t('lanesOf', { n: one }))}
         </select>
       }
     >
@@ -61,6 +56,22 @@ function Picture({ picture, lanes }: { readonly picture: LanePicture; readonly l
   const t = useText()
   const height = lanes * (ROW + GAP) - GAP
   const width = Math.max(1, picture.length)
+  const rectOf = (bar: LaneBar) => {
+    const isSerial = bar.lane < 0
+    const space = Math.min(width / 300, bar.length / 5)
+    return (
+      <rect
+        key={`${bar.lane}/${bar.at}`}
+        x={bar.at}
+        y={isSerial ? 0 : bar.lane * (ROW + GAP)}
+        width={bar.length - space}
+        height={isSerial ? height : ROW}
+        class={isSerial ? 'serial' : 'parallel'}
+      >
+        <title>{t(isSerial ? 'serialBar' : 'laneBar', { from: bar.first, n: bar.length })}</title>
+      </rect>
+    )
+  }
   return (
     <svg
       class="lanes"
@@ -70,31 +81,7 @@ function Picture({ picture, lanes }: { readonly picture: LanePicture; readonly l
       preserveAspectRatio="none"
       style={{ blockSize: `${lanes * 1.75}rem` }}
     >
-      {picture.bars.map((bar) => (
-        <Bar key={`${bar.lane}/${bar.at}`} bar={bar} height={height} width={width} />
-      ))}
+      {picture.bars.map(rectOf)}
     </svg>
-  )
-}
-
-function Bar(props: { readonly bar: LaneBar; readonly height: number; readonly width: number }) {
-  const { bar, height, width } = props
-  const t = useText()
-  const isSerial = bar.lane < 0
-  const space = Math.min(width / 300, bar.length / 5)
-  return (
-    <rect
-      x={bar.at}
-      y={isSerial ? 0 : bar.lane * (ROW + GAP)}
-      width={bar.length - space}
-      height={isSerial ? height : ROW}
-      class={isSerial ? 'serial' : 'parallel'}
-    >
-      <title>
-        {isSerial
-          ? t('serialBar', { from: bar.first, n: bar.length })
-          : t('laneBar', { from: bar.first, n: bar.length })}
-      </title>
-    </rect>
   )
 }

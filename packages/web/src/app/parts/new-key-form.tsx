@@ -1,4 +1,5 @@
 import { fromUtf8, isBcosError, messageOf, utf8 } from '@bcos-ts/common/internal'
+import type { SuiteName } from '@bcos-ts/crypto'
 import { accountOf } from '@bcos-ts/sdk'
 import { useState } from 'preact/hooks'
 import { useChain } from '../state/chain.ts'
@@ -6,9 +7,9 @@ import { backUpKey } from '../state/key-backup.ts'
 import { sealKey, storeKey } from '../state/keys.ts'
 import { useText } from '../state/language.ts'
 import { useSigner } from '../state/signer.tsx'
-import { Form, type FormValues } from './form.tsx'
+import { Form, type FormValues, InputField } from './form.tsx'
 import { Field } from './layout.tsx'
-import { PasswordFields } from './password-fields.tsx'
+import { FilePasswordField, PasswordFields } from './password-fields.tsx'
 
 const SECRET_BYTES = 32
 
@@ -39,9 +40,7 @@ export function NewKeyForm() {
   }
   return (
     <Form class="stack" onSend={save}>
-      <Field label={t('keyName')}>
-        <input name="name" required maxLength={40} autoComplete="off" />
-      </Field>
+      <InputField label={t('keyName')} name="name" required maxLength={40} />
       <PasswordFields
         name="passphrase"
         label={t('newPassphrase')}
@@ -53,12 +52,8 @@ export function NewKeyForm() {
         <Field label={t('secretKey')} hint={t('secretKeyHint')}>
           <textarea name="secret" rows={3} spellcheck={false} autoComplete="off" />
         </Field>
-        <Field label={t('keyFile')} hint={t('keyFileHint')}>
-          <input name="file" type="file" />
-        </Field>
-        <Field label={t('keyFilePassword')} hint={t('ifEncrypted')}>
-          <input name="filePassword" type="password" autoComplete="off" />
-        </Field>
+        <InputField label={t('keyFile')} hint={t('keyFileHint')} name="file" type="file" />
+        <FilePasswordField name="filePassword" />
       </details>
       <p role="alert" class="bad">
         {problem}
@@ -71,13 +66,10 @@ export function NewKeyForm() {
 }
 
 /** The key of the chosen file or of the typed text, or else a new one. */
-async function secretOf(
-  { text, file }: FormValues,
-  suite: 'standard' | 'guomi',
-): Promise<Uint8Array> {
-  const typed = text('secret').trim()
-  const bytes = (await file('file')) ?? (typed === '' ? undefined : utf8(typed))
+async function secretOf(values: FormValues, suite: SuiteName): Promise<Uint8Array> {
+  const typed = values.text('secret').trim()
+  const bytes = (await values.bytes('file')) ?? (typed === '' ? undefined : utf8(typed))
   if (bytes === undefined) return crypto.getRandomValues(new Uint8Array(SECRET_BYTES))
   const { readKeyFile } = await import('../state/key-files.ts')
-  return readKeyFile(bytes, text('filePassword'), suite)
+  return readKeyFile(bytes, values.text('filePassword'), suite)
 }

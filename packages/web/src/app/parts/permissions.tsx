@@ -1,4 +1,10 @@
-import { Governance, type GovernanceMember, type NativeResult, Permission } from '@bcos-ts/sdk'
+import {
+  Governance,
+  type GovernanceMember,
+  type NativeResult,
+  type SigningAccount,
+  Permission,
+} from '@bcos-ts/sdk'
 import { useState } from 'preact/hooks'
 import { outcomeOf, OutcomeText, useAction } from '../state/action.tsx'
 import { useChain } from '../state/chain.ts'
@@ -7,10 +13,10 @@ import { rightOf } from '../state/rights.tsx'
 import { useHasRole } from '../state/role.tsx'
 import { useReader } from '../state/signer.tsx'
 import { useAnswer } from '../state/use-answer.ts'
-import { Form } from './form.tsx'
+import { Form, InputField, optionsOf, RowButton, TaskButton } from './form.tsx'
 import { Field, Loading, Panel } from './layout.tsx'
 import { AddressLink } from './references.tsx'
-import { Table } from './table.tsx'
+import { ItemTable } from './table.tsx'
 
 /** The vote counts, or has counted before. */
 const VOTE_COUNTED: ReadonlySet<number> = new Set([-54_000, -54_001])
@@ -67,18 +73,19 @@ export function PermissionsPanel({ isClosed }: { readonly isClosed: boolean }) {
   const { client } = useChain()
   const reader = useReader()
   const action = useAction()
-  const [selected, setSelected] = useState(0)
+  const [selected, setSelected] = useState('')
   const mayGrant = useMayGrant()
   const roles = ROLES.filter(({ title }) => !isClosed || title !== 'committee')
-  const role = roles[selected] ?? roles[0]!
-  const user = { client, account: reader }
-  const services = { governance: new Governance(user), permission: new Permission(user) }
-  const members = useAnswer(() => role.list(services), [role])
+  const role = roles.find(({ title }) => title === selected) ?? roles[0]!
+  const titles = roles.map(({ title }) => title)
+  const servicesOf = (account: SigningAccount): Services => ({
+    governance: new Governance({ client, account }),
+    permission: new Permission({ client, account }),
+  })
+  const members = useAnswer(() => role.list(servicesOf(reader)), [role])
   const change = (work: (signed: Services) => Promise<NativeResult>): void => {
     void action.run(async (account) => {
-      const signer = { client, account }
-      const signed = { governance: new Governance(signer), permission: new Permission(signer) }
-      const result = await work(signed)
+      const result = await work(servicesOf(account))
       members.reload()
       if (VOTE_COUNTED.has(result.code)) return { isGood: true, text: t('codeVoteCounted') }
       return outcomeOf(result, t('done'))
@@ -89,14 +96,10 @@ export function PermissionsPanel({ isClosed }: { readonly isClosed: boolean }) {
       <div class="row">
         <Field label={t('role')}>
           <select
-            value={selected}
-            onChange={({ currentTarget }) => setSelected(Number(currentTarget.value))}
+            value={role.title}
+            onChange={({ currentTarget }) => setSelected(currentTarget.value)}
           >
-            {roles.map(({ title }, index) => (
-              <option key={title} value={index}>
-                {t(title)}
-              </option>
-            ))}
+            {optionsOf(titles, t)}
           </select>
         </Field>
       </div>
@@ -112,10 +115,13 @@ export function PermissionsPanel({ isClosed }: { readonly isClosed: boolean }) {
       )}
       {mayGrant && isClosed && <p class="note">{t('permissionsByVote')}</p>}
       {mayGrant && (
-        <GrantForm
-          isBusy={action.isBusy}
-          onGrant={(address) => change((signed) => role.grant(signed, address))}
-        />
+        <Form
+          class="row"
+          onSend={({ text }) => change((signed) => role.grant(signed, text('address').trim()))}
+        >
+          <InputField label={t('address')} name="address" required pattern="0x[0-9a-fA-F]{40}" />
+          <TaskButton task={action} text={t('grant')} />
+        </Form>
       )}
       <OutcomeText action={action} />
     </Panel>
@@ -133,53 +139,28 @@ function MemberTable(props: {
   const mayGrant = useMayGrant()
   const { members, title, isBusy, onRevoke } = props
   return (
-    <Table
+    <ItemTable
       label={t(title)}
       empty={t('noMembers')}
+      items={members}
+      keyOf={({ address }) => address}
       columns={[
-        { title: t('address') },
-        { title: t('sinceBlock'), kind: 'number' },
-        { title: t('actions'), kind: 'action' },
-      ]}
-      rows={members.map(({ address, enableNumber }) => ({
-        key: address,
-        cells: [
-          <AddressLink key="address" address={address} />,
-          number(enableNumber),
-          mayGrant && (
-            <button
-              key="revoke"
-              type="button"
-              class="small"
-              disabled={isBusy}
-              aria-label={`${t('revoke')} ${address}`}
-              onClick={() => onRevoke(address)}
-            >
-              {t('revoke')}
-            </button>
-          ),
+        [t('address'), ({ address }) => <AddressLink address={address} />],
+        [t('sinceBlock'), ({ enableNumber }) => number(enableNumber), 'number'],
+        [
+          t('actions'),
+          ({ address }) =>
+            mayGrant && (
+              <RowButton
+                text={t('revoke')}
+                name={address}
+                disabled={isBusy}
+                onClick={() => onRevoke(address)}
+              />
+            ),
+          'action',
         ],
-      }))}
+      ]}
     />
-  )
-}
-
-function GrantForm({
-  isBusy,
-  onGrant,
-}: {
-  readonly isBusy: boolean
-  readonly onGrant: (address: string) => void
-}) {
-  const t = useText()
-  return (
-    <Form class="row" onSend={({ text }) => onGrant(text('address').trim())}>
-      <Field label={t('address')}>
-        <input name="address" required pattern="0x[0-9a-fA-F]{40}" autoComplete="off" />
-      </Field>
-      <button type="submit" disabled={isBusy}>
-        {t('grant')}
-      </button>
-    </Form>
   )
 }

@@ -1,10 +1,11 @@
 import type { ComponentChildren } from 'preact'
+import { useState } from 'preact/hooks'
 import { useText } from '../state/language.ts'
 
 export interface Column {
   readonly title: string
   /** `number`: aligned to the right. `minor`: hidden on narrow screens. `action`: buttons, whose title is not shown. */
-  readonly kind?: 'number' | 'minor' | 'minor number' | 'action'
+  readonly kind?: 'number' | 'minor' | 'minor number' | 'action' | undefined
 }
 
 export interface Row {
@@ -67,6 +68,30 @@ export function Table(props: {
   )
 }
 
+export type ItemColumn<T> = readonly [
+  title: string,
+  cellOf: (item: T) => ComponentChildren,
+  kind?: Column['kind'],
+]
+
+/** A table with a row for each item, in which each column says what it shows of one. By default, a row has its position as its key. */
+export function ItemTable<T>(
+  props: Omit<Parameters<typeof Table>[0], 'columns' | 'rows'> & {
+    readonly items: readonly T[]
+    readonly keyOf?: (item: T, at: number) => Row['key']
+    readonly columns: readonly ItemColumn<NoInfer<T>>[]
+  },
+) {
+  const { items, keyOf = (_, at) => at, columns, ...others } = props
+  const rows = items.map((item, at) => ({
+    key: keyOf(item, at),
+    cells: columns.map(([, cellOf]) => cellOf(item)),
+  }))
+  return (
+    <Table {...others} columns={columns.map(([title, , kind]) => ({ title, kind }))} rows={rows} />
+  )
+}
+
 /** Buttons for the pages of a list. `onEnd` moves to the first or the last page, if the list can do that. */
 export function Pager(props: {
   readonly label: string
@@ -102,5 +127,59 @@ export function Pager(props: {
       </button>
       {end('last', hasNext)}
     </nav>
+  )
+}
+
+/** Shows a list that is in memory a page at a time. `first` is the position of the first shown item. */
+export function usePages<T>(label: string, items: readonly T[], size: number) {
+  const t = useText()
+  const [first, setFirst] = useState(0)
+  const to = Math.min(first + size, items.length)
+  const pager = (
+    <Pager
+      label={label}
+      hasPrevious={first > 0}
+      hasNext={to < items.length}
+      onMove={(step) => setFirst(first + step * size)}
+      text={t('range', { from: first + 1, to, all: items.length })}
+    />
+  )
+  return { shown: items.slice(first, to), first, pager }
+}
+
+/** The place in a list whose pages name where the next one starts. */
+export interface Cursors<T> {
+  /** Where the shown page starts; `undefined` for the first page. */
+  readonly cursor: T | undefined
+  /** Those of all pages up to the shown one, for the way back. */
+  readonly cursors: readonly T[]
+  readonly setCursors: (cursors: readonly T[]) => void
+}
+
+export function useCursors<T = string>(): Cursors<T> {
+  const [cursors, setCursors] = useState<readonly T[]>([])
+  return { cursor: cursors.at(-1), cursors, setCursors }
+}
+
+export function CursorPager<T>(props: {
+  readonly label: string
+  readonly paging: Cursors<T>
+  readonly next: T | null | undefined
+}) {
+  const t = useText()
+  const { label, paging, next = null } = props
+  const { cursors, setCursors } = paging
+  const move = (step: -1 | 1): void => {
+    if (step < 0) setCursors(cursors.slice(0, -1))
+    else if (next !== null && !cursors.includes(next)) setCursors([...cursors, next])
+  }
+  return (
+    <Pager
+      label={label}
+      hasPrevious={cursors.length > 0}
+      hasNext={next !== null}
+      onMove={move}
+      text={t('pageNumber', { n: cursors.length + 1 })}
+    />
   )
 }

@@ -1,21 +1,21 @@
-import { askServer } from '../net/server.ts'
+import { callServer } from '../net/server.ts'
 import { useChain } from '../state/chain.ts'
 import { useFormats, useText } from '../state/language.ts'
 import {
+  type NodeTimes,
   type NodeWay,
-  readTimes,
   type Stage,
   type StageBar,
+  STAGES,
   type Way,
   wayOf,
 } from '../state/transaction-way.ts'
 import { useAnswer, usePeriodic } from '../state/use-answer.ts'
 import { Panel } from './layout.tsx'
 import { NodeLabel } from './references.tsx'
-import { Table } from './table.tsx'
+import { type ItemColumn, ItemTable } from './table.tsx'
 
 const REFRESH_MS = 2000
-const STAGES: readonly Stage[] = ['inPool', 'inExecution', 'inVote']
 /** Part of the picture that a very short stage still gets. */
 const WIDTH_MIN = 0.4
 
@@ -24,12 +24,12 @@ export function TransactionWayPanel({ hash }: { readonly hash: string }) {
   const t = useText()
   const { client, groupId } = useChain()
   const { value, reload } = useAnswer(async () => {
-    const [{ body }, sealers, observers] = await Promise.all([
-      askServer(`times?group=${groupId}&hash=${hash}`),
+    const [times, sealers, observers] = await Promise.all([
+      callServer<readonly NodeTimes[]>(`times?group=${groupId}&hash=${hash}`),
       client.getSealerList(),
       client.getObserverList(),
     ])
-    return { way: wayOf(readTimes(body)), nodeCount: sealers.length + observers.length }
+    return { way: wayOf(times), nodeCount: sealers.length + observers.length }
   }, [groupId, hash])
   const { way, nodeCount = 0 } = value ?? {}
   // The nodes commit a block one after the other.
@@ -62,23 +62,19 @@ function WayTable({ way: { nodes, lengthMs } }: { readonly way: Way }) {
     return bar === undefined ? '—' : `${number(bar.fromMs, 1)} – ${number(bar.toMs, 1)}`
   }
   return (
-    <Table
+    <ItemTable
       label={t('wayText')}
+      items={nodes}
       columns={[
-        { title: t('node') },
-        { title: t('receivedFrom') },
-        ...STAGES.map((stage) => ({ title: `${t(stage)} (ms)`, kind: 'number' as const })),
-        { title: t('picture') },
+        [t('node'), ({ nodeId }) => <NodeLabel nodeId={nodeId} />],
+        [t('receivedFrom'), (node) => <Sender node={node} />],
+        ...STAGES.map((stage): ItemColumn<NodeWay> => [
+          `${t(stage)} (ms)`,
+          (node) => rangeOf(node, stage),
+          'number',
+        ]),
+        [t('picture'), ({ bars }) => <Bars {...{ bars, lengthMs }} />],
       ]}
-      rows={nodes.map((node) => ({
-        key: node.nodeId,
-        cells: [
-          <NodeLabel key="node" nodeId={node.nodeId} />,
-          <Sender key="from" node={node} />,
-          ...STAGES.map((stage) => rangeOf(node, stage)),
-          <Bars key="picture" bars={node.bars} lengthMs={lengthMs} />,
-        ],
-      }))}
     />
   )
 }

@@ -1,57 +1,38 @@
 import { useState } from 'preact/hooks'
-import { callServer, memberOf } from '../net/server.ts'
-import { useTask } from '../state/action.tsx'
+import { WEAKEST_FIRST, type WebUser } from '../../server/roles.ts'
+import { callServer } from '../net/server.ts'
+import { TaskOutcome, useTask } from '../state/action.tsx'
 import { useText } from '../state/language.ts'
 import { useSession } from '../state/session.ts'
 import { useAnswer } from '../state/use-answer.ts'
-import { Form, type FormValues } from './form.tsx'
-import { Field, Loading, Panel } from './layout.tsx'
+import { type FormValues, RowButton } from './form.tsx'
+import { Loading, Panel } from './layout.tsx'
 import { PasswordFields } from './password-fields.tsx'
-import { Table } from './table.tsx'
-import { TaskOutcome } from './task-outcome.tsx'
+import { NewLoginFields, roleOptions, SettingForm } from './settings-parts.tsx'
+import { ItemTable } from './table.tsx'
 
-const ROLES = [
-  'viewer',
-  'auditor',
-  'operator',
-  'developer',
-  'clerk',
-  'application',
-  'administrator',
-] as const
-
-interface User {
-  readonly name: string
-  readonly role: (typeof ROLES)[number]
-}
-
-/** Resolves with whether the server has made the change. */
-type Change = (request: object) => Promise<boolean>
+/** `onDone` runs if the server has made the change. */
+type Change = (request: object, onDone?: () => void) => Promise<void>
 
 export function UsersPanel({ onChange }: { readonly onChange: () => void }) {
   const t = useText()
   const { hasPasswords } = useSession()
-  const users = useAnswer(() => callServer<readonly User[]>('users'), [])
+  const users = useAnswer(() => callServer<readonly WebUser[]>('users'), [])
   const task = useTask()
   /** The user whose password is set; empty for a new one. */
   const [edited, setEdited] = useState<string>()
-  const change: Change = async (request) => {
-    let isDone = false
-    await task.run(async () => {
-      await callServer('users', request)
-      isDone = true
-      return { isGood: true, text: t('done') }
-    })
+  const change: Change = async (request, onDone) => {
+    await task.run(() => callServer<void>('users', request).then(() => onDone?.()))
     users.reload()
     onChange()
-    return isDone
   }
-  const save = async ({ text }: FormValues): Promise<void> => {
+  const close = (): void => setEdited(undefined)
+  const save = ({ text }: FormValues): Promise<void> => {
     const user =
       edited === ''
         ? { change: 'add', name: text('name').trim(), role: text('role') }
         : { change: 'password', name: edited }
-    if (await change({ ...user, password: text('password') })) setEdited(undefined)
+    return change({ ...user, password: text('password') }, close)
   }
   return (
     <Panel title={t('consoleUsers')}>
@@ -67,24 +48,16 @@ export function UsersPanel({ onChange }: { readonly onChange: () => void }) {
         </button>
       )}
       {edited !== undefined && (
-        <Form key={edited} class="stack" onSend={save}>
-          <h3>{edited === '' ? t('addUser') : t('passwordOf', { name: edited })}</h3>
-          {edited === '' && <NewUserFields />}
-          <PasswordFields
-            name="password"
-            label={t('password')}
-            again={t('passwordAgain')}
-            hint={t('passwordRule')}
-          />
-          <div class="row">
-            <button type="submit" class="main" disabled={task.isBusy}>
-              {t('saveSetting')}
-            </button>
-            <button type="button" onClick={() => setEdited(undefined)}>
-              {t('cancel')}
-            </button>
-          </div>
-        </Form>
+        <SettingForm
+          key={edited}
+          title={edited === '' ? t('addUser') : t('passwordOf', { name: edited })}
+          isBusy={task.isBusy}
+          onSend={save}
+          onCancel={close}
+        >
+          {edited === '' && <NewLoginFields label={t('userName')} roles={WEAKEST_FIRST} />}
+          <PasswordFields label={t('password')} />
+        </SettingForm>
       )}
       <TaskOutcome task={task} />
       <CompanyUsers />
@@ -98,7 +71,7 @@ function RoleDescriptions() {
     <>
       <p>{t('consoleRolesText')}</p>
       <ul>
-        {ROLES.map((role) => (
+        {WEAKEST_FIRST.map((role) => (
           <li key={role}>
             <strong>{t(`${role}User`)}</strong> {t(`${role}UserText`)}
           </li>
@@ -111,108 +84,76 @@ function RoleDescriptions() {
 /** The people who have logged in through the company's provider, which also gives them their roles. */
 function CompanyUsers() {
   const t = useText()
-  const { value: users } = useAnswer(async () => {
-    const hasProvider = memberOf(await callServer('session'), 'oidcUrl') !== ''
-    return hasProvider ? callServer<readonly User[]>('oidc/users') : undefined
-  }, [])
+  const { oidcUrl } = useSession()
+  const load = async () =>
+    oidcUrl === undefined ? undefined : callServer<readonly WebUser[]>('oidc/users')
+  const { value: users } = useAnswer(load, [])
   if (users === undefined) return null
   return (
     <>
       <h3>{t('oidcUsers')}</h3>
       <p>{t('oidcUsersText')}</p>
-      <Table
+      <ItemTable
         label={t('oidcUsers')}
-        columns={[{ title: t('userName') }, { title: t('role') }]}
-        rows={users.map(({ name, role }) => ({
-          key: name,
-          cells: [<bdi key="name">{name}</bdi>, t(`${role}User`)],
-        }))}
+        items={users}
+        columns={[
+          [t('userName'), ({ name }) => <bdi>{name}</bdi>],
+          [t('role'), ({ role }) => t(`${role}User`)],
+        ]}
       />
     </>
   )
 }
 
-function NewUserFields() {
-  const t = useText()
-  return (
-    <>
-      <Field label={t('userName')}>
-        <input name="name" required maxLength={64} autoComplete="off" />
-      </Field>
-      <Field label={t('role')}>
-        <select name="role">
-          <RoleOptions />
-        </select>
-      </Field>
-    </>
-  )
-}
-
-function RoleOptions() {
-  const t = useText()
-  return (
-    <>
-      {ROLES.map((role) => (
-        <option key={role} value={role}>
-          {t(`${role}User`)}
-        </option>
-      ))}
-    </>
-  )
-}
-
 function UserTable(props: {
-  readonly users: readonly User[]
+  readonly users: readonly WebUser[]
   readonly change: Change
   readonly onPassword: (name: string) => void
 }) {
   const t = useText()
   const { users, change, onPassword } = props
   return (
-    <Table
+    <ItemTable
       label={t('consoleUsers')}
+      items={users}
+      keyOf={({ name }) => name}
       columns={[
-        { title: t('userName') },
-        { title: t('role') },
-        { title: t('actions'), kind: 'action' },
-      ]}
-      rows={users.map(({ name, role }) => ({
-        key: name,
-        cells: [
-          <bdi key="name">{name}</bdi>,
-          <select
-            key="role"
-            aria-label={`${t('role')} ${name}`}
-            value={role}
-            onChange={({ currentTarget }) =>
-              void change({ change: 'role', name, role: currentTarget.value })
-            }
-          >
-            <RoleOptions />
-          </select>,
-          <span key="actions" class="buttons">
-            <button
-              type="button"
-              class="small"
-              aria-label={t('passwordOf', { name })}
-              onClick={() => onPassword(name)}
-            >
-              {t('newPassword')}
-            </button>
-            <button
-              type="button"
-              class="small danger"
-              aria-label={`${t('remove')} ${name}`}
-              onClick={() =>
-                confirm(t('removeUserQuestion', { name })) &&
-                void change({ change: 'remove', name })
+        [t('userName'), ({ name }) => <bdi>{name}</bdi>],
+        [
+          t('role'),
+          ({ name, role }) => (
+            <select
+              aria-label={`${t('role')} ${name}`}
+              value={role}
+              onChange={({ currentTarget }) =>
+                void change({ change: 'role', name, role: currentTarget.value })
               }
             >
-              {t('remove')}
-            </button>
-          </span>,
+              {roleOptions(t, WEAKEST_FIRST)}
+            </select>
+          ),
         ],
-      }))}
+        [
+          t('actions'),
+          ({ name }) => (
+            <span class="buttons">
+              <RowButton
+                text={t('newPassword')}
+                label={t('passwordOf', { name })}
+                onClick={() => onPassword(name)}
+              />
+              <RowButton
+                text={t('remove')}
+                name={name}
+                question={t('removeUserQuestion', { name })}
+                isDanger
+                onClick={() => change({ change: 'remove', name })}
+              />
+            </span>
+          ),
+          'action',
+        ],
+      ]}
     />
   )
 }

@@ -1,9 +1,8 @@
-import { recordOf } from '@bcos-ts/common/internal'
-import { useCallback, useEffect, useMemo, useState } from 'preact/hooks'
+import { useEffect, useMemo, useState } from 'preact/hooks'
+import type { SessionAnswer } from '../../server/login.ts'
 import { askServer, callServer } from '../net/server.ts'
 import { Loading } from '../parts/layout.tsx'
 import { firstLanguage, type Language, translator, WordingContext } from '../state/language.ts'
-import { RoleContext, ROLES } from '../state/role.tsx'
 import { type Session, SessionContext } from '../state/session.ts'
 import { store } from '../state/storage.ts'
 import { Console } from './console.tsx'
@@ -16,14 +15,8 @@ const SESSION_MS = 5000
 
 type Stage =
   | { readonly type: 'starting'; readonly error?: unknown }
-  | { readonly type: 'login'; readonly hasPasswords: boolean; readonly isRefused: boolean }
-  | { readonly type: 'new'; readonly session: Session }
-  | {
-      readonly type: 'open'
-      readonly session: Session
-      readonly canExamine: boolean
-      readonly hasAlliance: boolean
-    }
+  | { readonly type: 'login'; readonly offer: SessionAnswer; readonly isRefused: boolean }
+  | { readonly type: 'new' | 'open'; readonly session: Session }
 
 /** Logs in, then shows the console. */
 export function App({ token }: { readonly token: string | undefined }) {
@@ -33,18 +26,11 @@ export function App({ token }: { readonly token: string | undefined }) {
   useEffect(() => {
     document.documentElement.lang = language === 'zh' ? 'zh-CN' : 'en'
   }, [language])
-  const open = useCallback((isRefused: boolean) => {
-    stageOf(isRefused).then(setStage, (error: unknown) => setStage({ type: 'starting', error }))
-  }, [])
-  useEffect(() => {
-    if (token === undefined) open(false)
-    else {
-      askServer('login', { token }).then(
-        ({ status }) => open(status !== OK),
-        (error: unknown) => setStage({ type: 'starting', error }),
-      )
-    }
-  }, [])
+  const open = (linkToken?: string): void =>
+    void stageOf(linkToken).then(setStage, (error: unknown) =>
+      setStage({ type: 'starting', error }),
+    )
+  useEffect(() => open(token), [])
   useEffect(() => {
     if (stage.type !== 'open') return undefined
     const follow = (next: Stage): void => {
@@ -53,7 +39,7 @@ export function App({ token }: { readonly token: string | undefined }) {
     }
     // The pages report a console that does not answer.
     const timer = setInterval(
-      () => document.hidden || void stageOf(false).then(follow, () => {}),
+      () => document.hidden || void stageOf().then(follow, () => {}),
       SESSION_MS,
     )
     return () => clearInterval(timer)
@@ -65,48 +51,22 @@ export function App({ token }: { readonly token: string | undefined }) {
   return (
     <WordingContext.Provider value={wording}>
       {stage.type === 'starting' && <Loading error={stage.error} />}
-      {stage.type === 'login' && <LoginPage {...stage} onOpen={() => open(false)} />}
+      {stage.type === 'login' && <LoginPage {...stage} onOpen={() => open()} />}
       {'session' in stage && (
         <SessionContext.Provider value={stage.session}>
-          <RoleContext.Provider value={stage.session.role}>
-            {stage.type === 'new' && <SetupPage onEnd={() => open(false)} />}
-            {stage.type === 'open' && (
-              <Console
-                canExamine={stage.canExamine}
-                hasAlliance={stage.hasAlliance}
-                onLanguage={choose}
-                onLoggedOut={() => open(false)}
-              />
-            )}
-          </RoleContext.Provider>
+          {stage.type === 'new' && <SetupPage onEnd={() => open()} />}
+          {stage.type === 'open' && <Console onLanguage={choose} onLoggedOut={() => open()} />}
         </SessionContext.Provider>
       )}
     </WordingContext.Provider>
   )
 }
 
-async function stageOf(isRefused: boolean): Promise<Stage> {
-  const body = await callServer('session')
-  const { user, role, canExamine, hasAlliance, hasPasswords, isNew } = recordOf(body)
-  if (typeof user === 'string') {
-    const session = {
-      user,
-      role: ROLES.find((one) => one === role) ?? 'viewer',
-      hasPasswords: hasPasswords === true,
-      serviceRights: rightsIn(body),
-    }
-    if (isNew === true) return { type: 'new', session }
-    return {
-      type: 'open',
-      session,
-      canExamine: canExamine === true,
-      hasAlliance: hasAlliance === true,
-    }
-  }
-  return { type: 'login', hasPasswords: hasPasswords === true, isRefused }
-}
-
-function rightsIn(body: unknown): Session['serviceRights'] {
-  const { serviceRights } = recordOf(body)
-  return Array.isArray(serviceRights) ? serviceRights : []
+/** With the token of a link, it first logs in. */
+async function stageOf(token?: string): Promise<Stage> {
+  const isRefused = token !== undefined && (await askServer('login', { token })).status !== OK
+  const offer = await callServer<SessionAnswer>('session')
+  const { user, role, isNew } = offer
+  if (user === null || role === null) return { type: 'login', offer, isRefused }
+  return { type: isNew ? 'new' : 'open', session: { ...offer, user, role } }
 }

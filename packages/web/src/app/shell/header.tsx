@@ -1,14 +1,15 @@
 import type { ComponentChildren } from 'preact'
 import { useContext, useEffect, useRef, useState } from 'preact/hooks'
+import { optionsOf } from '../parts/form.tsx'
 import { useChain } from '../state/chain.ts'
 import { isStopped } from '../state/group-state.ts'
-import { type Language, useFormats, useText, WordingContext } from '../state/language.ts'
+import { type Language, useFormats, useLanguage, useText } from '../state/language.ts'
 import { groupName } from '../state/names.ts'
 import { linkTo } from '../state/route.ts'
-import { SessionContext } from '../state/session.ts'
+import { useSession } from '../state/session.ts'
 import { useSigner } from '../state/signer.tsx'
 import { isText, readStored, store } from '../state/storage.ts'
-import { useAnswer, usePeriodic } from '../state/use-answer.ts'
+import { LiveContext, useRepeatedAnswer } from '../state/use-answer.ts'
 import { SearchField } from './search.tsx'
 
 /** Screen readers announce new blocks at most this often. */
@@ -17,18 +18,18 @@ const STATE_MS = 4000
 
 export function Header(props: {
   readonly isNodeDown: boolean
-  readonly isLive: boolean
   readonly setLive: (isLive: boolean) => void
   readonly onLanguage: (language: Language) => void
   readonly onLogout: () => void
 }) {
   const t = useText()
-  const { language } = useContext(WordingContext)
-  const { isLive, setLive, onLanguage, onLogout } = props
+  const language = useLanguage()
+  const isLive = useContext(LiveContext)
+  const { setLive, onLanguage, onLogout } = props
   const { groupId, groups, names } = useChain()
   const { account, lock } = useSigner()
   // The names of links and of company logins have these signs.
-  const hasOwnPassword = /^[^:(]+$/.test(useContext(SessionContext).user ?? '')
+  const hasOwnPassword = /^[^:(]+$/.test(useSession().user)
   return (
     <header class="top">
       <a class="brand" href={linkTo(groupId, '')} aria-label="bcos-ts">
@@ -41,11 +42,7 @@ export function Header(props: {
           location.hash = linkTo(Number(currentTarget.value), '')
         }}
       >
-        {groups.map((one) => (
-          <option key={one} value={one}>
-            {groupName(names, one, t)}
-          </option>
-        ))}
+        {optionsOf(groups, (one) => groupName(names, one, t))}
       </select>
       <SearchField />
       <Height isNodeDown={props.isNodeDown} />
@@ -84,7 +81,7 @@ export function Header(props: {
 /** Who is logged in, and for which organisation. */
 function UserMenu({ children }: { readonly children: ComponentChildren }) {
   const t = useText()
-  const { user } = useContext(SessionContext)
+  const { user } = useSession()
   const organisation = useChain().names.organisations.find(({ isSelf }) => isSelf)?.displayName
   return (
     <details class="menu">
@@ -110,11 +107,11 @@ function Height({ isNodeDown }: { readonly isNodeDown: boolean }) {
   const { number } = useFormats()
   const chain = useChain()
   const { client, groupId, height } = chain
-  const stop = useAnswer(
-    () => isStopped(chain).catch(() => false),
+  const stop = useRepeatedAnswer(
+    () => isStopped(chain),
     [client, chain.allianceView.value],
+    STATE_MS,
   )
-  usePeriodic(async () => stop.reload(), STATE_MS, [])
   const latest = useRef(height)
   latest.current = height
   const [announced, setAnnounced] = useState(height)

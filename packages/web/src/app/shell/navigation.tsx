@@ -1,5 +1,6 @@
 import type { ComponentType } from 'preact'
 import { useEffect, useRef, useState } from 'preact/hooks'
+import type { WebRole } from '../../server/roles.ts'
 import { AccountsPage } from '../pages/accounts.tsx'
 import { AddressPage } from '../pages/address.tsx'
 import { AuditPage } from '../pages/audit.tsx'
@@ -21,91 +22,63 @@ import { onDemand } from '../parts/on-demand.tsx'
 import { useChain } from '../state/chain.ts'
 import { useHasDocuments } from '../state/has-documents.ts'
 import { useText } from '../state/language.ts'
-import { type Role, useHasRole } from '../state/role.tsx'
-import { linkTo, type Route } from '../state/route.ts'
+import { useHasRole } from '../state/role.tsx'
+import { linkTo, type PageProps, type Route } from '../state/route.ts'
 import { useApprovals, useHasRight } from '../state/service.ts'
 import { useSession } from '../state/session.ts'
 import { Icon, type IconName } from './icons.tsx'
-import type { PageProps } from './page-props.ts'
-
-const SECTIONS = [
-  'sectionBusiness',
-  'sectionMembership',
-  'sectionApplications',
-  'sectionOperations',
-] as const
 
 interface Page {
   readonly view: ComponentType<PageProps>
   /** Name in the navigation. Pages without one are reached from others. */
   readonly title?: IconName
-  readonly section?: (typeof SECTIONS)[number]
   /** The entry of the navigation to which a page without a title belongs. */
   readonly parent?: string
   /** What the node or the user must have for the page to exist. */
   readonly needs?: 'alliance' | 'administrator' | 'operator' | 'read' | 'pay' | 'manage'
 }
 
-const businessPages = () => import('../pages/business-pages.ts')
-const listPages = () => import('../pages/list-pages.ts')
-const AlliancePage = onDemand(
-  async () => (await import('../pages/administration-pages.ts')).AlliancePage,
-)
-const BatchPage = onDemand(async () => (await listPages()).BatchPage)
-const DeskPage = onDemand(async () => (await businessPages()).DeskPage)
-const HiddenPage = onDemand(async () => (await import('../pages/hidden.tsx')).HiddenPage)
-const ListPage = onDemand(async () => (await listPages()).ListPage)
-const ProblemsPage = onDemand(async () => (await import('../pages/problems.tsx')).ProblemsPage)
-const PerformancePage = onDemand(
-  async () => (await import('../pages/administration-pages.ts')).PerformancePage,
-)
-const PasswordPage = onDemand(
-  async () => (await import('../pages/administration-pages.ts')).PasswordPage,
-)
-const ReviewPage = onDemand(async () => (await businessPages()).ReviewPage)
-const RulesPage = onDemand(async () => (await businessPages()).RulesPage)
-const SettingsPage = onDemand(
-  async () => (await import('../pages/administration-pages.ts')).SettingsPage,
-)
-const StatementPage = onDemand(async () => (await businessPages()).StatementPage)
-const UpkeepPage = onDemand(async () => (await businessPages()).UpkeepPage)
+/** The pages of a file whose code is loaded when the first of them is shown. */
+function pagesOf<TName extends string>(load: () => Promise<Record<TName, Page['view']>>) {
+  return (name: TName) => onDemand(async () => (await load())[name])
+}
 
-/** All pages by the word in their address. A new page needs only a line here. */
+const administration = pagesOf(() => import('../pages/administration-pages.ts'))
+const business = pagesOf(() => import('../pages/business-pages.ts'))
+const lists = pagesOf(() => import('../pages/list-pages.ts'))
+const hidden = pagesOf(() => import('../pages/hidden.tsx'))
+const problems = pagesOf(() => import('../pages/problems.tsx'))
+
+/** All pages by the word in their address. A new page needs a line here. One with a title also needs its place in `SECTIONS`. */
 const PAGES: Readonly<Record<string, Page>> = {
-  overview: { view: OverviewPage, title: 'overview', section: 'sectionBusiness' },
-  desk: { view: DeskPage, title: 'desk', section: 'sectionBusiness', needs: 'pay' },
-  review: { view: ReviewPage, title: 'review', needs: 'read' },
-  tokens: { view: TokensPage, title: 'assets', section: 'sectionBusiness' },
-  transactions: { view: TransactionsPage, title: 'transactions', section: 'sectionBusiness' },
-  documents: { view: DocumentsPage, title: 'documentsPage', section: 'sectionBusiness' },
-  audit: { view: AuditPage, title: 'audit', section: 'sectionBusiness' },
-  rules: { view: RulesPage, title: 'assetsAndRule', section: 'sectionBusiness', needs: 'manage' },
-  inbox: { view: InboxPage, title: 'inbox', section: 'sectionMembership', needs: 'alliance' },
-  alliance: {
-    view: AlliancePage,
-    title: 'alliance',
-    section: 'sectionMembership',
-    needs: 'alliance',
-  },
-  accounts: { view: AccountsPage, title: 'accounts', section: 'sectionMembership' },
-  contracts: { view: ContractsPage, title: 'contracts', section: 'sectionApplications' },
-  tables: { view: TablesPage, title: 'tables', section: 'sectionApplications' },
-  blocks: { view: BlocksPage, title: 'blocks', section: 'sectionOperations' },
-  nodes: { view: NodesPage, title: 'nodes', section: 'sectionOperations' },
-  performance: { view: PerformancePage, title: 'performance', section: 'sectionOperations' },
-  problems: { view: ProblemsPage, title: 'problems', section: 'sectionOperations' },
-  upkeep: { view: UpkeepPage, title: 'upkeep', section: 'sectionOperations', needs: 'operator' },
+  overview: { view: OverviewPage, title: 'overview' },
+  desk: { view: business('DeskPage'), title: 'desk', needs: 'pay' },
+  review: { view: business('ReviewPage'), title: 'review', needs: 'read' },
+  tokens: { view: TokensPage, title: 'assets' },
+  transactions: { view: TransactionsPage, title: 'transactions' },
+  documents: { view: DocumentsPage, title: 'documentsPage' },
+  audit: { view: AuditPage, title: 'audit' },
+  rules: { view: business('RulesPage'), title: 'assetsAndRule', needs: 'manage' },
+  inbox: { view: InboxPage, title: 'inbox', needs: 'alliance' },
+  alliance: { view: administration('AlliancePage'), title: 'alliance', needs: 'alliance' },
+  accounts: { view: AccountsPage, title: 'accounts' },
+  contracts: { view: ContractsPage, title: 'contracts' },
+  tables: { view: TablesPage, title: 'tables' },
+  blocks: { view: BlocksPage, title: 'blocks' },
+  nodes: { view: NodesPage, title: 'nodes' },
+  performance: { view: administration('PerformancePage'), title: 'performance' },
+  problems: { view: problems('ProblemsPage'), title: 'problems' },
+  upkeep: { view: business('UpkeepPage'), title: 'upkeep', needs: 'operator' },
   settings: {
-    view: SettingsPage,
+    view: administration('SettingsPage'),
     title: 'consoleSettings',
-    section: 'sectionOperations',
     needs: 'administrator',
   },
-  password: { view: PasswordPage, parent: 'settings' },
-  list: { view: ListPage, parent: 'desk', needs: 'pay' },
-  batch: { view: BatchPage, parent: 'desk', needs: 'read' },
-  statement: { view: StatementPage, parent: 'tokens', needs: 'read' },
-  hidden: { view: HiddenPage, parent: 'tokens' },
+  password: { view: administration('PasswordPage'), parent: 'settings' },
+  list: { view: lists('ListPage'), parent: 'desk', needs: 'pay' },
+  batch: { view: lists('BatchPage'), parent: 'desk', needs: 'read' },
+  statement: { view: business('StatementPage'), parent: 'tokens', needs: 'read' },
+  hidden: { view: hidden('HiddenPage'), parent: 'tokens' },
   block: { view: BlockPage, parent: 'blocks' },
   transaction: { view: TransactionPage, parent: 'transactions' },
   address: { view: AddressPage, parent: 'transactions' },
@@ -119,8 +92,19 @@ function pageOf(name: string): Page | undefined {
   return Object.hasOwn(PAGES, name) ? PAGES[name] : undefined
 }
 
+/** The whole menu. */
+const SECTIONS = [
+  [
+    'sectionBusiness',
+    ['overview', 'desk', 'tokens', 'transactions', 'documents', 'audit', 'rules'],
+  ],
+  ['sectionMembership', ['inbox', 'alliance', 'accounts']],
+  ['sectionApplications', ['contracts', 'tables']],
+  ['sectionOperations', ['blocks', 'nodes', 'performance', 'problems', 'upkeep', 'settings']],
+] as const
+
 /** The short menus. The other roles have all pages, in sections. The first page that exists opens first. */
-const MENUS: Readonly<Partial<Record<Role, readonly string[]>>> = {
+const MENUS: Readonly<Partial<Record<WebRole, readonly string[]>>> = {
   clerk: ['desk', 'overview', 'documents', 'tokens', 'transactions'],
   application: ['desk', 'overview', 'tokens', 'transactions', 'contracts'],
   auditor: ['review', 'audit', 'tokens', 'documents', 'transactions', 'overview'],
@@ -202,14 +186,10 @@ export function Navigation({ route }: { readonly route: Route }) {
       </button>
       <div class="sections">
         {menu === undefined ? (
-          SECTIONS.map((section) => (
+          SECTIONS.map(([section, names]) => (
             <div key={section}>
               <p id={section}>{t(section)}</p>
-              <ul aria-labelledby={section}>
-                {Object.entries(PAGES).map(
-                  ([name, page]) => page.section === section && entry(name),
-                )}
-              </ul>
+              <ul aria-labelledby={section}>{names.map(entry)}</ul>
             </div>
           ))
         ) : (

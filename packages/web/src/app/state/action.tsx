@@ -23,8 +23,8 @@ export interface Outcome {
 export interface Task {
   readonly isBusy: boolean
   readonly outcome: Outcome | undefined
-  /** `work` returns what to show. */
-  run(work: () => Promise<Outcome>): Promise<void>
+  /** `work` returns what to show, unless that is only "Done". */
+  readonly run: (work: () => Promise<Outcome | void>) => Promise<void>
   clear(): void
 }
 
@@ -35,6 +35,7 @@ export interface Action extends Omit<Task, 'run'> {
 
 /** One change at a time, with its outcome. Errors are outcomes too. */
 export function useTask(): Task {
+  const t = useText()
   const [isBusy, setBusy] = useState(false)
   const [outcome, setOutcome] = useState<Outcome>()
   return {
@@ -45,7 +46,7 @@ export function useTask(): Task {
       setBusy(true)
       setOutcome(undefined)
       try {
-        setOutcome(await work())
+        setOutcome((await work()) ?? { isGood: true, text: t('done') })
       } catch (error) {
         setOutcome({ isGood: false, text: messageOf(error) })
       } finally {
@@ -132,6 +133,10 @@ export function outcomeOf(
     : { isGood: true, text: success }
 }
 
+function OutcomeNotice({ outcome }: Pick<Task, 'outcome'>) {
+  return outcome && <p class={`notice ${outcome.isGood ? 'good' : 'bad'}`}>{outcome.text}</p>
+}
+
 /** A place that screen readers read when something appears in it. */
 export function OutcomeText({ action }: { readonly action: Pick<Task, 'isBusy' | 'outcome'> }) {
   const t = useText()
@@ -139,14 +144,21 @@ export function OutcomeText({ action }: { readonly action: Pick<Task, 'isBusy' |
   return (
     <div role="status" class="outcome">
       {isBusy && <p class="empty">{t('waitingForBlock')}</p>}
-      {outcome !== undefined && (
-        <p class={`notice ${outcome.isGood ? 'good' : 'bad'}`}>{outcome.text}</p>
-      )}
+      <OutcomeNotice outcome={outcome} />
       {outcome?.again !== undefined && (
         <button type="button" onClick={() => void outcome.again?.()}>
           {t('sendAgainSafely')}
         </button>
       )}
+    </div>
+  )
+}
+
+/** The outcome of a task that needs no block. */
+export function TaskOutcome({ task: { outcome } }: { readonly task: Pick<Task, 'outcome'> }) {
+  return (
+    <div role="status">
+      <OutcomeNotice outcome={outcome} />
     </div>
   )
 }

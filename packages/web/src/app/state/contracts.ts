@@ -3,8 +3,8 @@
  * @module
  */
 import { type Clock, monotonicClock } from '@bcos-ts/common/internal'
-import { type DecodedAbiValue, TOKEN_ABIS } from '@bcos-ts/protocol/internal/abi'
-import type { ContractRegistration, TokenStandard } from '@bcos-ts/protocol/internal/ports'
+import { TOKEN_ABIS } from '@bcos-ts/protocol/internal/abi'
+import type { ContractRegistration } from '@bcos-ts/protocol/internal/ports'
 import type { AnyAbi, Client } from '@bcos-ts/sdk'
 import { useEffect, useState } from 'preact/hooks'
 import { type Chain, useChain } from './chain.ts'
@@ -27,7 +27,6 @@ export interface KnownContract {
   /** Where the name and the ABI come from. */
   readonly origin: 'native' | 'registered' | 'browser' | 'token'
   readonly registration?: ContractRegistration | undefined
-  readonly standard?: TokenStandard | undefined
 }
 
 interface Entry {
@@ -111,13 +110,10 @@ async function lookUp(client: Client, address: string): Promise<KnownContract | 
   // The CNS accepts any address, so a member could give a name to the account of another.
   const isContract = async () => creation !== null || (await client.getCode(address)).length > 0
   if (registration !== null && abi !== null && (await isContract())) {
-    return { address, name: registration.name, abi, origin: 'registered', registration, standard }
+    return { address, name: registration.name, abi, origin: 'registered', registration }
   }
-  if (ofProxy.length > 0)
-    return { address, name: undefined, abi: ofProxy, origin: 'token', standard }
-  return (
-    standard && { address, name: undefined, abi: TOKEN_ABIS[standard], origin: 'token', standard }
-  )
+  if (ofProxy.length > 0) return { address, name: undefined, abi: ofProxy, origin: 'token' }
+  return standard && { address, name: undefined, abi: TOKEN_ABIS[standard], origin: 'token' }
 }
 
 async function nativeContract(address: string): Promise<KnownContract | undefined> {
@@ -136,7 +132,5 @@ async function nativeContract(address: string): Promise<KnownContract | undefine
 }
 
 /** A decoded value for people: text as it is, lists in brackets. */
-export function valueText(value: DecodedAbiValue): string {
-  if (!Array.isArray(value)) return String(value)
-  return `[${value.map((one: DecodedAbiValue) => valueText(one)).join(', ')}]`
-}
+export const valueText = (value: unknown): string =>
+  Array.isArray(value) ? `[${value.map(valueText).join(', ')}]` : String(value)

@@ -1,8 +1,14 @@
-import { isBcosError } from '@bcos-ts/common'
 import type { Client, MinedTransaction, TransactionReceipt } from '@bcos-ts/sdk/internal'
 
 /** `to` of a creation, and `contractAddress` of a call. */
 export const NO_ADDRESS = `0x${'0'.repeat(40)}`
+
+/** The contract that a transaction has created, or else its receiver. */
+export const targetOf = ({
+  contractAddress,
+  to,
+}: Record<'contractAddress' | 'to', string>): string =>
+  contractAddress === NO_ADDRESS ? to : contractAddress
 
 export interface FoundTransaction {
   readonly transaction: MinedTransaction
@@ -22,11 +28,4 @@ export async function loadTransaction(
   if (transaction === undefined || receipt === undefined) return undefined
   const { timestamp } = await client.getBlockHeaderByNumber(receipt.blockNumber)
   return { transaction, receipt, timeMs: Number(timestamp) }
-}
-
-const NO_METHOD: ReadonlySet<unknown> = new Set([-32_601, -100_010])
-
-/** C++ nodes answer so for traces and for the index, as does a node without an index. */
-export function isUnknownMethod(error: unknown): boolean {
-  return isBcosError(error, 'SDK_RPC_ERROR') && NO_METHOD.has(error.details['rpcCode'])
 }

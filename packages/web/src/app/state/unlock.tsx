@@ -7,18 +7,13 @@ import { type Client, everyItem } from '@bcos-ts/sdk'
 import { withHiddenAmounts } from '@bcos-ts/sdk/audit'
 import { type ComponentChildren, createContext } from 'preact'
 import { useContext, useEffect, useMemo, useState } from 'preact/hooks'
-import { readHidden } from '../hidden/read-hidden.ts'
-import { readService } from '../net/service.ts'
+import { type KeyFile, readHidden } from '../hidden/read-hidden.ts'
+import { readAllPages, readService } from '../net/service.ts'
 import { useChain } from './chain.ts'
+import { orNothing } from './or-nothing.ts'
 import { useHasRight } from './service.ts'
 import { useSession } from './session.ts'
 import { useReader } from './signer.tsx'
-
-/** It stays in memory, and only a worker opens it. */
-export interface KeyFile {
-  readonly key: Uint8Array
-  readonly password: string
-}
 
 /** The service reads with the keys of the organisation. */
 type Key = 'service' | KeyFile
@@ -35,14 +30,8 @@ const REQUESTS_AT_ONCE = 4
 
 const UnlockContext = createContext<Unlock>({ key: undefined, setKey: () => {} })
 
-function withMark<T>(use: (storage: Storage) => T): T | undefined {
-  try {
-    return use(sessionStorage)
-  } catch {
-    // A browser can forbid its storage.
-    return undefined
-  }
-}
+/** A browser can forbid its storage. */
+const withMark = <T,>(use: (storage: Storage) => T) => orNothing(() => use(sessionStorage))
 
 export function UnlockProvider({ children }: { readonly children: ComponentChildren }) {
   const { user, role } = useSession()
@@ -135,12 +124,6 @@ async function readByService(
 }
 
 async function unitsIn(groupId: number, transaction: string): Promise<(string | undefined)[]> {
-  const units: (string | undefined)[] = []
-  let cursor: string | undefined
-  do {
-    const page = await readService(groupId, 'payments', { transaction, cursor })
-    units.push(...page.items.map(({ smallestUnits }) => smallestUnits))
-    cursor = page.next
-  } while (cursor !== undefined)
-  return units
+  const read = (cursor?: string) => readService(groupId, 'payments', { transaction, cursor })
+  return (await readAllPages(read)).items.map(({ smallestUnits }) => smallestUnits)
 }

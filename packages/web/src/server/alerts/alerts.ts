@@ -15,7 +15,7 @@ import type { ServiceClient } from '@bcos-ts/service/internal'
 import { UsageError } from '@bcos-ts/shell/internal'
 import { replacePrivateFile } from '../private-files.ts'
 import { type Alert, type AlertSettings, readAlerts } from './alert-file.ts'
-import { BUSINESS_KINDS, readBusiness } from './business.ts'
+import { BUSINESS_KINDS, type BusinessKind, readBusiness } from './business.ts'
 import { chatBatch, ChatRateLimit } from './chat.ts'
 import { firstEventPosition, readEvents } from './events.ts'
 import { busyRobotText, testText, troubleText } from './texts.ts'
@@ -51,6 +51,23 @@ export interface AlertsInit extends WatcherInit {
   readonly service: () => ServiceClient | undefined
   readonly clock: Clock
   readonly random: RandomSource
+}
+
+/** For administrators: without the secret, and without the part of the address that is one. */
+export interface AlertView extends Pick<Alert, 'name' | 'format' | 'kinds' | 'event' | 'business'> {
+  readonly host: string
+  readonly open: readonly string[]
+  readonly waiting: number
+  readonly problem: string | undefined
+}
+
+export interface AlertsView {
+  readonly alerts: readonly AlertView[]
+  /** Those about which this console can tell. */
+  readonly kinds: Alert['kinds']
+  /** Empty without the service of a member. */
+  readonly businessKinds: readonly BusinessKind[]
+  readonly isStored: boolean
 }
 
 export class Alerts {
@@ -96,8 +113,7 @@ export class Alerts {
     await saved
   }
 
-  /** For administrators: without the secret, and without the part of the address that is one. */
-  view(): object {
+  view(): AlertsView {
     const alerts = Array.from(
       this.#alerts,
       ([{ name, url, format, kinds, event, business, open, waiting, language }, progress]) => ({
@@ -147,10 +163,7 @@ export class Alerts {
       )
     const alert = { ...settings, ...first, ...start?.position, open: [], waiting: [] }
     this.#alerts.set(alert, newProgress())
-    await this.#save().catch((error: unknown) => {
-      this.#alerts.delete(alert)
-      throw error
-    })
+    await this.#saveOrUndo(() => this.#alerts.delete(alert))
   }
 
   /** Waiting messages and positions stay. An empty key stays too, and so does the header while the server is the same. */
@@ -163,31 +176,21 @@ export class Alerts {
       secret: next.secret || secret,
       authorization: next.authorization ?? (isSameServer ? authorization : undefined),
     })
-    await this.#save().catch((error: unknown) => {
-      Object.assign(alert, { url, secret, authorization })
-      throw error
-    })
+    await this.#saveOrUndo(() => Object.assign(alert, { url, secret, authorization }))
     Object.assign(this.#alerts.get(alert) ?? {}, { failures: 0, pausedTicks: 0 })
   }
 
   async remove(name: string): Promise<void> {
     const alert = this.#named(name)
     this.#alerts.delete(alert)
-    await this.#save().catch((error: unknown) => {
-      this.#alerts.set(alert, newProgress())
-      throw error
-    })
+    await this.#saveOrUndo(() => this.#alerts.set(alert, newProgress()))
   }
 
   /** Why a test message did not arrive; `undefined` when it did. */
   test(name: string): Promise<string | undefined> {
     const alert = this.#named(name)
-    const message = this.#message(alert, {
-      kind: 'test',
-      state: 'once',
-      text: testText(alert.language),
-      details: {},
-    })
+    const text = testText(alert.language)
+    const message = this.#message(alert, { kind: 'test', state: 'once', text, details: {} })
     const request = this.#nextRequest(alert, [message])
     if (request === undefined) return Promise.resolve(busyRobotText(alert.language))
     return this.#deliver(alert, request.content)
@@ -369,6 +372,13 @@ export class Alerts {
     this.#saveProblem = await this.#save().then(() => undefined, messageOf)
     this.#isChanged ||= this.#saveProblem !== undefined
     this.#saves -= 1
+  }
+
+  #saveOrUndo(undo: () => unknown): Promise<void> {
+    return this.#save().catch((error: unknown) => {
+      undo()
+      throw error
+    })
   }
 
   /** After the stop, the file may belong to the next console. */

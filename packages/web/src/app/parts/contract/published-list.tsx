@@ -1,13 +1,12 @@
 import type { ContractRegistration } from '@bcos-ts/protocol/ports'
 import { useState } from 'preact/hooks'
+import { isUnknownMethod } from '../../net/node-errors.ts'
 import { useChain } from '../../state/chain.ts'
 import { useText } from '../../state/language.ts'
-import { linkTo } from '../../state/route.ts'
-import { isUnknownMethod } from '../../state/transaction.ts'
 import { useAnswer } from '../../state/use-answer.ts'
 import { Loading, Panel } from '../layout.tsx'
-import { Ago } from '../references.tsx'
-import { Pager, Table } from '../table.tsx'
+import { Ago, PageLink } from '../references.tsx'
+import { CursorPager, ItemTable, useCursors } from '../table.tsx'
 import { Publisher } from './origin.tsx'
 
 const PAGE = 10
@@ -17,10 +16,11 @@ export function PublishedList() {
   const t = useText()
   const { client, height } = useChain()
   const [name, setName] = useState('')
-  const [cursors, setCursors] = useState<readonly string[]>([])
+  const paging = useCursors()
+  const { cursor, setCursors } = paging
   const { value, error } = useAnswer(
-    () => client.index.contracts({ name: name || undefined, cursor: cursors.at(-1), limit: PAGE }),
-    [name, cursors, height],
+    () => client.index.contracts({ name: name || undefined, cursor, limit: PAGE }),
+    [name, cursor, height],
   )
   const search = (text: string): void => {
     setName(text.trim())
@@ -47,47 +47,29 @@ export function PublishedList() {
     >
       <Loading error={error} isQuiet={value !== undefined} />
       {value !== undefined && <ContractTable items={value.items} />}
-      <Pager
-        label={label}
-        hasPrevious={cursors.length > 0}
-        hasNext={typeof value?.next === 'string'}
-        onMove={(step) =>
-          setCursors(step < 0 ? cursors.slice(0, -1) : [...cursors, value?.next ?? ''])
-        }
-        text={t('pageNumber', { n: cursors.length + 1 })}
-      />
+      <CursorPager label={label} paging={paging} next={value?.next} />
     </Panel>
   )
 }
 
 function ContractTable({ items }: { readonly items: readonly ContractRegistration[] }) {
   const t = useText()
-  const { groupId } = useChain()
   return (
-    <Table
+    <ItemTable
       label={t('publishedContracts')}
       empty={t('noPublishedContracts')}
+      items={items}
+      keyOf={(one) => one.address}
       columns={[
-        { title: t('contractName') },
-        { title: t('address'), kind: 'minor' },
-        { title: t('publishedBy') },
-        { title: t('source'), kind: 'minor' },
-        { title: t('time'), kind: 'minor' },
-      ]}
-      rows={items.map((one) => ({
-        key: one.address,
-        cells: [
-          <a key="name" class="long" href={linkTo(groupId, 'contract', one.address)}>
-            <bdi>{one.name}</bdi>
-          </a>,
-          <span key="address" class="code">
-            {one.address}
-          </span>,
-          <Publisher key="by" registration={one} />,
-          one.hasSource ? t('sourceAttached') : '—',
-          <Ago key="time" ms={one.time} />,
+        [
+          t('contractName'),
+          (one) => <PageLink to={['contract', one.address]} text={one.name} class="long" />,
         ],
-      }))}
+        [t('address'), (one) => <span class="code">{one.address}</span>, 'minor'],
+        [t('publishedBy'), (one) => <Publisher registration={one} />],
+        [t('source'), (one) => (one.hasSource ? t('sourceAttached') : '—'), 'minor'],
+        [t('time'), (one) => <Ago ms={one.time} />, 'minor'],
+      ]}
     />
   )
 }

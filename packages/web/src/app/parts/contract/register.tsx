@@ -1,14 +1,13 @@
 import { parseJsonText, recordOf, textOfFile } from '@bcos-ts/common/internal'
 import { parseAbi } from '@bcos-ts/protocol/abi'
 import { addressOf, type AnyAbi, registerContract } from '@bcos-ts/sdk'
-import { useRef } from 'preact/hooks'
 import { verifySource } from '../../net/verification.ts'
 import { outcomeOf, OutcomeText, useAction } from '../../state/action.tsx'
 import { useChain } from '../../state/chain.ts'
 import { type KnownContract, refreshContract } from '../../state/contracts.ts'
-import { orNothing } from '../../state/decoding.ts'
 import { useText } from '../../state/language.ts'
-import { Form, type FormValues } from '../form.tsx'
+import { orNothing } from '../../state/or-nothing.ts'
+import { Form, type FormValues, InputField, TaskButton } from '../form.tsx'
 import { Field, Panel } from '../layout.tsx'
 
 type Props = { readonly address?: string; readonly contract?: KnownContract | undefined }
@@ -16,8 +15,7 @@ type Props = { readonly address?: string; readonly contract?: KnownContract | un
 /** Publishes a contract that exists, such as one of Hardhat or of a factory. */
 export function RegisterPanel({ address, contract }: Props) {
   const t = useText()
-  const file = useRef<HTMLInputElement>(null)
-  const { action, register } = useRegistration(address, () => file.current?.files?.[0])
+  const { action, register } = useRegistration(address)
   const kept = contract?.origin === 'browser' ? contract : undefined
   return (
     <Panel title={t('registerContract')}>
@@ -26,9 +24,7 @@ export function RegisterPanel({ address, contract }: Props) {
         <summary>{t('showForm')}</summary>
         <Form class="stack" onSend={register}>
           {address === undefined && (
-            <Field label={t('address')}>
-              <input name="address" required autoComplete="off" spellcheck={false} />
-            </Field>
+            <InputField label={t('address')} name="address" required spellcheck={false} />
           )}
           <Field label={t('contractName')}>
             <input name="name" required autoComplete="off" defaultValue={contract?.name} />
@@ -41,16 +37,18 @@ export function RegisterPanel({ address, contract }: Props) {
               defaultValue={kept && JSON.stringify(kept.abi)}
             />
           </Field>
-          <Field label={t('file')} hint={t('buildFileHint')}>
-            <input ref={file} type="file" accept=".json,.abi" />
-          </Field>
+          <InputField
+            label={t('file')}
+            hint={t('buildFileHint')}
+            name="file"
+            type="file"
+            accept=".json,.abi"
+          />
           <label class="tick">
             <input type="checkbox" name="source" />
             {t('publishBuildSource')}
           </label>
-          <button type="submit" disabled={action.isBusy}>
-            {t('signAndPublish')}
-          </button>
+          <TaskButton task={action} text={t('signAndPublish')} />
         </Form>
       </details>
       <OutcomeText action={action} />
@@ -58,7 +56,7 @@ export function RegisterPanel({ address, contract }: Props) {
   )
 }
 
-function useRegistration(given: string | undefined, chosen: () => File | undefined) {
+function useRegistration(given: string | undefined) {
   const t = useText()
   const chain = useChain()
   const action = useAction()
@@ -75,11 +73,11 @@ function useRegistration(given: string | undefined, chosen: () => File | undefin
       `${t(found.match === 'different' ? 'sourceDiffers' : 'sourceUnchecked')} ${found.reason}`,
     )
   }
-  const register = ({ text }: FormValues): Promise<void> =>
+  const register = ({ text, bytes }: FormValues): Promise<void> =>
     action.run(async (account) => {
       const address = addressOf(given ?? text('address').trim())
-      const bytes = await chosen()?.arrayBuffer()
-      const json = bytes === undefined ? text('abi') : textOfFile(new Uint8Array(bytes))
+      const content = await bytes('file')
+      const json = content === undefined ? text('abi') : textOfFile(content)
       const { name, abi, source } = await describe(json.trim(), text('name').trim(), address)
       const wantsSource = text('source') !== ''
       if (wantsSource && source === undefined) return { isGood: false, text: t('sourceNeedsBuild') }

@@ -1,16 +1,23 @@
 import { withoutBidi } from '@bcos-ts/common/internal'
 import { Documents, type ListedDocument } from '@bcos-ts/sdk'
 import { useState } from 'preact/hooks'
-import { type Outcome, outcomeOf, OutcomeText, useAction, useTask } from '../../state/action.tsx'
+import {
+  type Outcome,
+  outcomeOf,
+  OutcomeText,
+  TaskOutcome,
+  useAction,
+  useTask,
+} from '../../state/action.tsx'
 import { useChain } from '../../state/chain.ts'
 import { download } from '../../state/download.ts'
 import { useFormats, useText } from '../../state/language.ts'
 import { useMayWrite } from '../../state/rights.tsx'
 import { useHasRole } from '../../state/role.tsx'
 import { useAnswer } from '../../state/use-answer.ts'
+import { TaskButton } from '../form.tsx'
 import { Facts, Loading, PageTitle, Panel } from '../layout.tsx'
 import { AddressLink, BlockLink, Copyable } from '../references.tsx'
-import { TaskOutcome } from '../task-outcome.tsx'
 import { LongText } from '../values.tsx'
 import { DocumentName } from './name.tsx'
 import { Recipients, useDocuments } from './shared.tsx'
@@ -33,15 +40,15 @@ export function Details({ position }: { readonly position: number }) {
       <Panel>
         <Facts
           facts={[
-            [t('document'), <Copyable key="id" text={id} />],
-            [t('documentHash'), <Copyable key="hash" text={found.hash} />],
-            [t('documentFrom'), <AddressLink key="from" address={found.sender} />],
-            [t('documentTo'), <Recipients key="to" recipients={found.recipients} />],
+            [t('document'), <Copyable text={id} />],
+            [t('documentHash'), <Copyable text={found.hash} />],
+            [t('documentFrom'), <AddressLink address={found.sender} />],
+            [t('documentTo'), <Recipients recipients={found.recipients} />],
             [t('time'), time(sentMs)],
-            [t('block'), <BlockLink key="block" number={found.block} />],
+            [t('block'), <BlockLink number={found.block} />],
             [t('documentKept'), keptUntilMs > sentMs && time(keptUntilMs)],
             [t('documentExpires'), expiresMs && time(expiresMs)],
-            [t('documentErasedIn'), erasedBlock && <BlockLink key="erased" number={erasedBlock} />],
+            [t('documentErasedIn'), erasedBlock && <BlockLink number={erasedBlock} />],
             [
               t('documentCopies'),
               erasure && t(erasure === 'retained' ? 'documentRetained' : 'documentAwaited'),
@@ -85,9 +92,7 @@ function Content({ id }: { readonly id: string }) {
     <>
       {file === undefined ? (
         <p>
-          <button type="button" disabled={task.isBusy} onClick={() => void task.run(read)}>
-            {t('documentRead')}
-          </button>{' '}
+          <TaskButton task={task} text={t('documentRead')} onClick={() => task.run(read)} />{' '}
           {task.isBusy && <progress aria-label={t('documentRead')} value={progress} />}
         </p>
       ) : (
@@ -131,9 +136,7 @@ function Erase({
   }
   return (
     <div>
-      <button type="button" disabled={action.isBusy} onClick={() => void erase()}>
-        {t('documentErase')}
-      </button>
+      <TaskButton task={action} text={t('documentErase')} onClick={erase} />
       <OutcomeText action={action} />
     </div>
   )

@@ -7,7 +7,7 @@ import { useMemo } from 'preact/hooks'
 import { useChain } from '../../state/chain.ts'
 import { useContract } from '../../state/contracts.ts'
 import { useFormats, useText } from '../../state/language.ts'
-import { type FoundTransaction, NO_ADDRESS } from '../../state/transaction.ts'
+import { type FoundTransaction, NO_ADDRESS, targetOf } from '../../state/transaction.ts'
 import { useAnswer } from '../../state/use-answer.ts'
 import { Facts, Panel } from '../layout.tsx'
 import { AddressLink, BlockLink, Copyable } from '../references.tsx'
@@ -19,7 +19,7 @@ export function Summary({ transaction, receipt, timeMs }: FoundTransaction) {
   const { number, time } = useFormats()
   const { value, raw, extraData } = transaction
   const isCreation = receipt.contractAddress !== NO_ADDRESS
-  const to = isCreation ? receipt.contractAddress : receipt.to
+  const to = targetOf(receipt)
   const isHeartbeat = to === `0x${HEARTBEAT_ADDRESS}` && receipt.status === 0 && raw === undefined
   const published = useMemo(() => decodeDescription(extraData), [extraData])
   const date = new Date(timeMs)
@@ -29,25 +29,25 @@ export function Summary({ transaction, receipt, timeMs }: FoundTransaction) {
       <Panel title={t('result')}>
         <Facts
           facts={[
-            [t('state'), <StatusBadge key="status" receipt={receipt} />],
+            [t('state'), <StatusBadge receipt={receipt} />],
             [
               t('time'),
-              <time key="time" dateTime={date.toJSON()} title={date.toJSON()}>
+              <time dateTime={date.toJSON()} title={date.toJSON()}>
                 {time(timeMs)}
               </time>,
             ],
-            [t('hash'), <Copyable key="hash" text={transaction.hash} />],
-            [t('block'), <BlockLink key="block" number={receipt.blockNumber} />],
-            [t('from'), <AddressLink key="from" address={transaction.from} />],
+            [t('hash'), <Copyable text={transaction.hash} />],
+            [t('block'), <BlockLink number={receipt.blockNumber} />],
+            [t('from'), <AddressLink address={transaction.from} />],
             [
               t(isCreation ? 'createdContract' : 'to'),
-              to !== NO_ADDRESS && <AddressLink key="to" address={to} />,
+              to !== NO_ADDRESS && <AddressLink address={to} />,
             ],
             [t('transactionPurpose'), isHeartbeat && t('heartbeat')],
             [
               t('publishes'),
               published && (
-                <bdi key="name">
+                <bdi>
                   {t(published.source === undefined ? 'publishesAbi' : 'publishesSource', {
                     name: published.name,
                   })}
