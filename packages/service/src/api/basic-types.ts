@@ -11,6 +11,12 @@ export type Cause = Omit<Explanation, 'message'>
 /** The causes of those gaps of an answer that have one, by their text. */
 export type GapCauses = Readonly<Record<string, Cause>>
 
+/** What an answer may lack, for example because the node is behind. */
+export type Gaps = Optional<{ gaps: readonly string[]; gapCauses: GapCauses }>
+
+/** The auditor who reads the amounts of a hidden asset, and what a payer must know about it. */
+export type Audited = Optional<{ auditor: string; notice: string; noticeCause: Cause }>
+
 /** Why a request or an operation has not succeeded. */
 export interface Problem extends Explanation {
   readonly code: ServiceErrorCode

@@ -20,6 +20,25 @@ export function named<T extends z.ZodType>(id: string, description: string, sche
   return described
 }
 
+type Fields = z.core.$ZodLooseShape
+
+/** A named object in an answer. */
+export const answerOf = <T extends Fields>(
+  id: string,
+  description: string,
+  fields: T,
+): z.ZodObject<T> => named(id, description, z.object(fields))
+
+/** A named object in a request, which refuses unknown fields. */
+export const requestOf = <T extends Fields>(
+  id: string,
+  description: string,
+  fields: T,
+): z.ZodObject<T, z.core.$strict> => named(id, description, z.strictObject(fields))
+
+/** A text in an answer, which may be absent. */
+export const optionalText = (description: string): z.ZodOptional<z.ZodString> =>
+  z.string().describe(description).optional()
 export const text = (description: string, max = 200): z.ZodString =>
   z.string().min(1).max(max).describe(description)
 export const whole = (description: string, min: number, max = 2_147_483_647): z.ZodNumber =>
@@ -48,28 +67,21 @@ export const amount: z.ZodString = z
   )
   .describe('Decimal text in the unit of the asset, such as "1250.50". It is never rounded.')
 export const asset: z.ZodString = text('The name of an asset, ISSUER/NAME, or its assetId.')
-export const assetId: z.ZodOptional<z.ZodString> = z
-  .string()
-  .describe('Means this asset to every member, for ever: the address of a token, or hidden:NAME.')
-  .optional()
+export const assetId: z.ZodOptional<z.ZodString> = optionalText(
+  'Means this asset to every member, for ever: the address of a token, or hidden:NAME.',
+)
 
 export const CAUSE: Shape<Api.Cause> = {
-  reason: z
-    .string()
-    .describe('The cause for programs, such as lowBalance. Later releases add reasons.')
-    .optional(),
+  reason: optionalText('The cause for programs, such as lowBalance. Later releases add reasons.'),
   values: z
     .record(z.string(), z.string())
     .describe('The names and numbers in the message.')
     .optional(),
 }
-export const Cause: z.ZodType<Api.Cause> = named('Cause', 'The fields of a text.', z.object(CAUSE))
+export const Cause: z.ZodType<Api.Cause> = answerOf('Cause', 'The fields of a text.', CAUSE)
 export const AUDITED: Shape<Pick<Api.Asset, 'auditor' | 'notice' | 'noticeCause'>> = {
-  auditor: z
-    .string()
-    .describe('The public key that reads the amounts of a hidden asset.')
-    .optional(),
-  notice: z.string().describe('What a payer must know about that auditor.').optional(),
+  auditor: optionalText('The public key that reads the amounts of a hidden asset.'),
+  notice: optionalText('What a payer must know about that auditor.'),
   noticeCause: Cause.optional(),
 }
 export const party = (role: string): z.ZodString =>
@@ -96,22 +108,25 @@ export const dueDate: z.ZodString = z
   .refine((one) => z.regexes.date.test(one), 'must be a date such as 2027-03-31')
   .describe('A date such as 2027-03-31.')
 
-const sum = (description: string): z.ZodOptional<z.ZodString> =>
-  z.string().describe(description).optional()
-
-export const INVOICE_SUMS: Readonly<Record<keyof Api.InvoiceSums, ReturnType<typeof sum>>> = {
-  paidAmount: sum(
+export const INVOICE_SUMS: Readonly<Record<keyof Api.InvoiceSums, z.ZodOptional<z.ZodString>>> = {
+  paidAmount: optionalText(
     'What the debtor has paid with the number in a field. Only the debtor gets these sums.',
   ),
-  waitingAmount: sum('The same for unfinished payments, waiting rows and the offer of a rest.'),
-  mentionedAmount: sum('The payments that have the number only in a text. They may have paid it.'),
-  openAmount: sum('The amount less paidAmount and waitingAmount; 0 once the invoice has ended.'),
+  waitingAmount: optionalText(
+    'The same for unfinished payments, waiting rows and the offer of a rest.',
+  ),
+  mentionedAmount: optionalText(
+    'The payments that have the number only in a text. They may have paid it.',
+  ),
+  openAmount: optionalText(
+    'The amount less paidAmount and waitingAmount; 0 once the invoice has ended.',
+  ),
 }
 
-export const InvoiceStop: z.ZodType<Api.InvoiceStop> = named(
+export const InvoiceStop: z.ZodType<Api.InvoiceStop> = answerOf(
   'InvoiceStop',
   'Why an invoice has stopped an operation. One that has not arrived has only its number and creditor.',
-  z.object({
+  {
     reason: z.enum(INVOICE_STOP_REASONS).describe('The guide "Pay" explains each reason.'),
     choice: z
       .enum([...INVOICE_CHOICES, 'paysInFull'])
@@ -125,7 +140,7 @@ export const InvoiceStop: z.ZodType<Api.InvoiceStop> = named(
     amount: z.string().optional(),
     asset: z.string().optional(),
     ...INVOICE_SUMS,
-  }),
+  },
 )
 
 const isCode = (code: string): code is ServiceErrorCode => code in serviceErrorGuide
@@ -139,10 +154,10 @@ export const PROBLEM: {
   receivable: z.int32().describe('The invoice that a refused payment names.').optional(),
   invoice: InvoiceStop.optional(),
 }
-export const Problem: z.ZodType<Api.Problem> = named(
+export const Problem: z.ZodType<Api.Problem> = answerOf(
   'Problem',
   'Why an operation waits, or has not succeeded.',
-  z.object(PROBLEM),
+  PROBLEM,
 )
 
 export const BY_ACCOUNT: Readonly<Record<'account' | 'reference', z.ZodOptional<z.ZodString>>> = {
@@ -169,10 +184,7 @@ export const REFERENCE: {
   readonly reference: z.ZodOptional<z.ZodString>
   readonly referenceProblem: z.ZodOptional<z.ZodType<'invalid' | 'missingKey'>>
 } = {
-  reference: z
-    .string()
-    .describe('The text of the payer, for payer, receiver and regulator.')
-    .optional(),
+  reference: optionalText('The text of the payer, for payer, receiver and regulator.'),
   referenceProblem: z
     .enum(['invalid', 'missingKey'])
     .describe('Why an attached reference is not shown.')

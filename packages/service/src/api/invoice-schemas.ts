@@ -1,11 +1,8 @@
-/**
- * The schemas of invoices and offers, and of the requests about them.
- * @module
- */
 import { OFFER_MINUTES_MAX } from '@bcos-ts/protocol/internal/hidden'
 import { z } from 'zod'
 import {
   amount,
+  answerOf,
   asset,
   assetId,
   BY_ACCOUNT,
@@ -15,31 +12,36 @@ import {
   hash,
   INVOICE_SUMS,
   invoiceNumber,
-  named,
+  optionalText,
   party,
   receivable,
+  requestOf,
   shownAmount,
   text,
   time,
   whole,
 } from './fields.ts'
+/**
+ * The schemas of invoices and offers, and of the requests about them.
+ * @module
+ */
 import { Party } from './party-schema.ts'
 import type * as Api from './types.ts'
 
-export const PaidInvoice: z.ZodType<Api.PaidInvoice> = named(
+export const PaidInvoice: z.ZodType<Api.PaidInvoice> = answerOf(
   'PaidInvoice',
   'The invoice that a payment has bought or repaid.',
-  z.object({
+  {
     receivable: z.int32(),
     creditor: Party,
-    invoiceNumber: z.string().describe('Absent unless this member can read it.').optional(),
-  }),
+    invoiceNumber: optionalText('Absent unless this member can read it.'),
+  },
 )
 
-export const Receivable: z.ZodType<Api.Receivable> = named(
+export const Receivable: z.ZodType<Api.Receivable> = answerOf(
   'Receivable',
   'A claim to the payment of an invoice.',
-  z.object({
+  {
     number: z.int32(),
     ...GAPS,
     creditor: Party,
@@ -57,13 +59,13 @@ export const Receivable: z.ZodType<Api.Receivable> = named(
     issuer: Party.optional(),
     dueDate: z.string().optional(),
     ...INVOICE_SUMS,
-  }),
+  },
 )
 
-export const Offer: z.ZodType<Api.Offer> = named(
+export const Offer: z.ZodType<Api.Offer> = answerOf(
   'Offer',
   'Hidden money that waits for a delivery.',
-  z.object({
+  {
     id: z.string(),
     state: z.enum(['open', 'expired', 'void', 'settled', 'released']),
     from: Party,
@@ -78,7 +80,7 @@ export const Offer: z.ZodType<Api.Offer> = named(
       .string()
       .describe('The call for which it pays. Without receivable, only the console takes it.'),
     expiresAt: time,
-  }),
+  },
 )
 
 const MONEY = { amount: amount.optional(), asset: asset.optional() }
@@ -88,22 +90,22 @@ export const INVOICE_BODIES: {
     Api.Requests[TKind]
   >
 } = {
-  createReceivable: named(
+  createReceivable: requestOf(
     'ReceivableRequest',
     'A claim for an invoice that the debtor has been sent. Its terms are invoiceNumber, amount, asset and dueDate: give all of them, or none.',
-    z.strictObject({
+    {
       document: text('The id or the number of the invoice.'),
       debtor: party('Who owes the money'),
       ...BY_ACCOUNT,
       invoiceNumber: invoiceNumber.optional(),
       ...MONEY,
       dueDate: dueDate.optional(),
-    }),
+    },
   ),
-  confirmReceivable: named(
+  confirmReceivable: requestOf(
     'NewConfirmation',
     'The acknowledgement of a debt. For an invoice with terms, it must name their amount and asset.',
-    z.strictObject({
+    {
       receivable,
       ...BY_ACCOUNT,
       ...MONEY,
@@ -114,37 +116,36 @@ export const INVOICE_BODIES: {
         'Stops waiting for the lost or erased documents of this creditor, up to this receivable. The service cannot recognise their copies.',
         1,
       ).optional(),
-    }),
+    },
   ),
-  shareReceivable: named(
+  shareReceivable: requestOf(
     'NewReader',
     'A further member that reads the terms of an invoice, but not its document.',
-    z.strictObject({ receivable, to: party('The reader'), ...BY_ACCOUNT }),
+    { receivable, to: party('The reader'), ...BY_ACCOUNT },
   ),
-  repayReceivable: named(
+  repayReceivable: requestOf(
     'NewRepayment',
     'The repayment of an invoice with terms. With amount or asset, it happens only if the terms have these.',
-    z.strictObject({
+    {
       receivable,
       ...MONEY,
       ...BY_ACCOUNT,
       paysInFull: flag('Repays the whole amount although other payments have named this invoice.'),
-    }),
+    },
   ),
-  rejectReceivable: named(
+  rejectReceivable: requestOf(
     'NewRejection',
     'Ends an invoice that its debtor has not confirmed.',
-    z.strictObject({ receivable, ...BY_ACCOUNT }),
+    { receivable, ...BY_ACCOUNT },
   ),
-  cancelReceivable: named(
-    'NewCancellation',
-    'Ends a claim without a payment.',
-    z.strictObject({ receivable, ...BY_ACCOUNT }),
-  ),
-  makeOffer: named(
+  cancelReceivable: requestOf('NewCancellation', 'Ends a claim without a payment.', {
+    receivable,
+    ...BY_ACCOUNT,
+  }),
+  makeOffer: requestOf(
     'OfferRequest',
     'A price for a confirmed receivable. It is locked until the offer ends.',
-    z.strictObject({
+    {
       receivable,
       amount,
       asset,
@@ -154,12 +155,12 @@ export const INVOICE_BODIES: {
         'For the debtor: its acceptance ends the claim. For an invoice with terms, the amount is the rest after parts or credit notes.',
       ),
       allowsOverpayment: flag('Offers a price above the invoice, or a rest above its open amount.'),
-    }),
+    },
   ),
-  acceptOffer: named(
+  acceptOffer: requestOf(
     'NewAcceptance',
     'The sale of a receivable, or its end for the amount that its debtor offers. It happens only for exactly this amount.',
-    z.strictObject({
+    {
       receivable,
       amount,
       asset,
@@ -169,14 +170,14 @@ export const INVOICE_BODIES: {
         'Sells the invoice although payments of its debtor name it, because all of it is still owed.',
       ),
       ...BY_ACCOUNT,
-    }),
+    },
   ),
-  releaseOffer: named(
+  releaseOffer: requestOf(
     'NewRelease',
     'Declines an offer, or frees the money of an expired one.',
-    z.strictObject({
+    {
       offer: hash('The id of the offer.'),
       ...BY_ACCOUNT,
-    }),
+    },
   ),
 }

@@ -4,14 +4,15 @@
  */
 import { z } from 'zod'
 import {
-  CAUSE,
+  answerOf,
   assetId,
   AUDITED,
   BY_ACCOUNT,
+  CAUSE,
   flag,
   InvoiceStop,
   list,
-  named,
+  optionalText,
   Problem,
   shownAmount,
   text,
@@ -54,87 +55,68 @@ const STATUSES = {
   cancelled: count('Rows that this batch will not pay.'),
 }
 
-export const ListRow: z.ZodType<Api.ListRow> = named(
-  'ListRow',
-  'One payment of a list.',
-  z.object({
-    line: z.int32(),
+export const ListRow: z.ZodType<Api.ListRow> = answerOf('ListRow', 'One payment of a list.', {
+  line: z.int32(),
+  to: z.string(),
+  amount: shownAmount,
+  asset: z.string(),
+  reference: z.string().optional(),
+  serial: z.string().optional(),
+  receivable: count('The row repays this invoice to its present owner.').optional(),
+  invoiceNumber: z.string().optional(),
+  owner: optionalText('Who owned that invoice when the file was read.'),
+  isInstalment: flag('The row pays a part of that invoice.'),
+  ...ROW_OPTIONS,
+  status: z.object(STATUSES).keyof(),
+  key: z.string().describe('The idempotency key of its operation.'),
+  time: time.optional(),
+  transaction: z.string().optional(),
+  isReferencePrivate: flag('The receiver has no key for the reference.'),
+  problem: Problem.optional(),
+})
+
+const totals = list(
+  answerOf('ListTotal', 'The rows of one asset.', {
+    asset: z.string(),
+    assetId,
+    issuer: z.string().optional(),
+    ...AUDITED,
+    rows: z.int32(),
+    amount: shownAmount,
+    dueRows: count('The rows that the batch orders. The others are paid or have begun.'),
+    dueAmount: shownAmount,
+    balance: shownAmount.describe('In a check: what the account has.').optional(),
+    funding: z
+      .enum(['enough', 'short', 'uncertain'])
+      .describe('In a check. If uncertain, the batch decides after the rows that have begun.')
+      .optional(),
+  }),
+)
+
+const ListDoubt = answerOf('ListDoubt', 'An earlier payment, and the line that resembles it.', {
+  kind: z
+    .enum(['equal', 'rewritten', 'garbled', 'similar', 'serial', 'changed', 'twin', 'missing'])
+    .describe(
+      'rewritten: it differs in a date, title or number. garbled: one of the two was read in a wrong encoding. similar: it shares the receiver. changed: the file lacks the payment, and the line could be its changed form. twin: the earlier file had more such rows.',
+    ),
+  line: z.int32().optional(),
+  payment: answerOf('EarlierPayment', 'A payment, or a row that waits in a batch.', {
     to: z.string(),
     amount: shownAmount,
     asset: z.string(),
     reference: z.string().optional(),
-    serial: z.string().optional(),
-    receivable: count('The row repays this invoice to its present owner.').optional(),
-    invoiceNumber: z.string().optional(),
-    owner: z.string().describe('Who owned that invoice when the file was read.').optional(),
-    isInstalment: flag('The row pays a part of that invoice.'),
-    ...ROW_OPTIONS,
-    status: z.object(STATUSES).keyof(),
-    key: z.string().describe('The idempotency key of its operation.'),
-    time: time.optional(),
-    transaction: z.string().optional(),
-    isReferencePrivate: flag('The receiver has no key for the reference.'),
-    problem: Problem.optional(),
-  }),
-)
-
-const totals = list(
-  named(
-    'ListTotal',
-    'The rows of one asset.',
-    z.object({
-      asset: z.string(),
-      assetId,
-      issuer: z.string().optional(),
-      ...AUDITED,
-      rows: z.int32(),
-      amount: shownAmount,
-      dueRows: count('The rows that the batch orders. The others are paid or have begun.'),
-      dueAmount: shownAmount,
-      balance: shownAmount.describe('In a check: what the account has.').optional(),
-      funding: z
-        .enum(['enough', 'short', 'uncertain'])
-        .describe('In a check. If uncertain, the batch decides after the rows that have begun.')
-        .optional(),
-    }),
-  ),
-)
-
-const ListDoubt = named(
-  'ListDoubt',
-  'An earlier payment, and the line that resembles it.',
-  z.object({
-    kind: z
-      .enum(['equal', 'rewritten', 'garbled', 'similar', 'serial', 'changed', 'twin', 'missing'])
-      .describe(
-        'rewritten: it differs in a date, title or number. garbled: one of the two was read in a wrong encoding. similar: it shares the receiver. changed: the file lacks the payment, and the line could be its changed form. twin: the earlier file had more such rows.',
-      ),
-    line: z.int32().optional(),
-    payment: named(
-      'EarlierPayment',
-      'A payment, or a row that waits in a batch.',
-      z.object({
-        to: z.string(),
-        amount: shownAmount,
-        asset: z.string(),
-        reference: z.string().optional(),
-        list: z
-          .string()
-          .describe(
-            'The name of its list. It is empty if the payment names no list, and absent for a single payment.',
-          )
-          .optional(),
-        account: z.string().describe('The account that pays it.').optional(),
-        time,
-      }),
+    list: optionalText(
+      'The name of its list. It is empty if the payment names no list, and absent for a single payment.',
     ),
+    account: optionalText('The account that pays it.'),
+    time,
   }),
-)
+})
 
-const ListStop = named(
+const ListStop = answerOf(
   'ListStop',
   'Why nothing is paid until the file is corrected, or one of the choices is taken.',
-  z.object({
+  {
     reason: z
       .enum(['sameOrNew', 'changedPayment', 'paidElsewhere'])
       .describe(
@@ -142,63 +124,50 @@ const ListStop = named(
       ),
     doubts: list(ListDoubt).describe('Up to 20.'),
     doubtCount: z.int32(),
-    continue: z.string().describe('A value for the parameter of this name.').optional(),
-    batch: z.string().describe('A value for the parameter of this name.').optional(),
-  }),
+    continue: optionalText('A value for the parameter of this name.'),
+    batch: optionalText('A value for the parameter of this name.'),
+  },
 )
 
-export const ListCheck: z.ZodType<Api.ListCheck> = named(
+export const ListCheck: z.ZodType<Api.ListCheck> = answerOf(
   'ListCheck',
   'What paying a file would do.',
-  z.object({
-    digest: z
-      .string()
-      .describe('For payList. It is absent after a refusal or a stop, and for too low a balance.')
-      .optional(),
-    list: z.string().describe('The id of the list.').optional(),
-    resumes: z.string().describe('The unfinished batch that has these rows already.').optional(),
+  {
+    digest: optionalText(
+      'For payList. It is absent after a refusal or a stop, and for too low a balance.',
+    ),
+    list: optionalText('The id of the list.'),
+    resumes: optionalText('The unfinished batch that has these rows already.'),
     rows: list(ListRow),
     refusals: list(
-      named(
-        'ListRefusal',
-        'A wrong row or total.',
-        z.object({
-          line: z.int32().optional(),
-          message: z.string(),
-          ...CAUSE,
-          invoice: InvoiceStop.optional(),
-        }),
-      ),
+      answerOf('ListRefusal', 'A wrong row or total.', {
+        line: z.int32().optional(),
+        message: z.string(),
+        ...CAUSE,
+        invoice: InvoiceStop.optional(),
+      }),
     ),
     stop: ListStop.optional(),
     totals,
     notes: list(z.string()).describe('How the file was read.'),
-    layout: named(
-      'ListLayout',
-      'The facts of the notes, for programs.',
-      z.object({
-        read: list(
-          named(
-            'ListColumn',
-            'A column whose header is not the name of its role.',
-            z.object({
-              header: z.string(),
-              role: z.enum(['receiver', 'amount', 'asset', 'reference', 'serial', 'invoice']),
-            }),
-          ),
-        ),
-        unreadColumns: list(z.string()),
-        unreadLines: list(z.int32()),
-        checkedLines: list(z.int32()).describe('The totals and counts with which the rows agree.'),
-        hasDates: z.boolean(),
-      }),
-    ).optional(),
+    layout: answerOf('ListLayout', 'The facts of the notes, for programs.', {
+      read: list(
+        answerOf('ListColumn', 'A column whose header is not the name of its role.', {
+          header: z.string(),
+          role: z.enum(['receiver', 'amount', 'asset', 'reference', 'serial', 'invoice']),
+        }),
+      ),
+      unreadColumns: list(z.string()),
+      unreadLines: list(z.int32()),
+      checkedLines: list(z.int32()).describe('The totals and counts with which the rows agree.'),
+      hasDates: z.boolean(),
+    }).optional(),
     header: list(z.string())
       .describe('The cells of the header, or else of the fullest line at the top of the file.')
       .optional(),
     needsApproval: z.boolean(),
     replacedRows: count('Rows of an earlier version that wait, and that this file cancels.'),
-  }),
+  },
 )
 
 const SUMMARY = {
@@ -207,16 +176,16 @@ const SUMMARY = {
   totals,
 }
 
-export const BatchSummary: z.ZodType<Api.BatchSummary> = named(
+export const BatchSummary: z.ZodType<Api.BatchSummary> = answerOf(
   'BatchSummary',
   'The batch of a list that an operation allows.',
-  z.object(SUMMARY),
+  SUMMARY,
 )
 
-export const ListBatch: z.ZodType<Api.ListBatch> = named(
+export const ListBatch: z.ZodType<Api.ListBatch> = answerOf(
   'ListBatch',
   'A stored order to pay the rows of a file. Its rows never change.',
-  z.object({
+  {
     ...SUMMARY,
     list: z.string().describe('The id of the list, for the parameter continue.'),
     file: z.string(),
@@ -227,20 +196,20 @@ export const ListBatch: z.ZodType<Api.ListBatch> = named(
     outcome: z
       .enum(['paid', 'incomplete', 'unknown'])
       .describe('paid: each row has one payment. unknown: rows may still be paid.'),
-    counts: named('RowCounts', 'The rows in each status.', z.object(STATUSES)),
-    approvalId: z.string().describe('For approveOperation and declineOperation.').optional(),
+    counts: answerOf('RowCounts', 'The rows in each status.', STATUSES),
+    approvalId: optionalText('For approveOperation and declineOperation.'),
     requestedBy: z.string(),
     approvedBy: list(z.string()),
-    endedBy: z.string().describe('Who has cancelled or replaced it.').optional(),
+    endedBy: optionalText('Who has cancelled or replaced it.'),
     problem: Problem.optional(),
     time,
-  }),
+  },
 )
 
-export const ListPlace: z.ZodType<Api.ListPlace> = named(
+export const ListPlace: z.ZodType<Api.ListPlace> = answerOf(
   'ListPlace',
   'Where a payment of a list comes from. Other members cannot read it.',
-  z.object({
+  {
     id: z.string().describe('The identity of the list.'),
     batch: z.string().describe('The name from --batch, or an empty text.'),
     file: z.string().describe('The name of the file, without folder and extension.'),
@@ -262,5 +231,5 @@ export const ListPlace: z.ZodType<Api.ListPlace> = named(
       .describe('The reference in the row, if the payment has another.'),
     invoice: z.string().optional().describe('The cell of the row in the column of invoices.'),
     isChosen: flag('The user has chosen the list with --continue.'),
-  }),
+  },
 )

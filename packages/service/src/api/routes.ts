@@ -1,11 +1,11 @@
-/**
- * The definition of the API: each route with its path, its required right and its schemas.
- * @module
- */
 import type { z } from 'zod'
 import { BY_ACCOUNT, dueDate, flag, hash, text, whole } from './fields.ts'
 import { Offer, Receivable } from './invoice-schemas.ts'
 import { LIST_BYTES_MAX, LIST_PARAMETERS, ListBatch, ListCheck, ListRow } from './list-schemas.ts'
+/**
+ * The definition of the API: each route with its path, its required right and its schemas.
+ * @module
+ */
 import { Party } from './party-schema.ts'
 import * as Schema from './schemas.ts'
 import { BODIES, pageOf } from './schemas.ts'
@@ -82,6 +82,11 @@ function write(
   )
   const route = read(path, summary, Schema.Operation, { wait: wait(WAIT_SECONDS), retry })
   return { ...route, method: 'POST', right, body, isWrite: true, reportsOutcome: true }
+}
+
+/** A write that decides on something that is stored, and so has no body. */
+function decide(...route: Parameters<typeof read>): Route {
+  return { ...read(...route), method: 'POST', right: 'pay', isWrite: true }
 }
 
 const PAYMENTS = pageOf(Schema.Payment)
@@ -174,8 +179,6 @@ const WRITES: Readonly<Record<Kind, Route>> = {
   ),
 }
 
-const decision = { method: 'POST', right: 'pay', isWrite: true } as const
-
 const batchId = text('The id of the batch.')
 const LIST_UPLOAD = {
   method: 'POST',
@@ -223,15 +226,12 @@ const LISTS = {
       limit: whole('Rows in a page. By default: 50.', 1, 2000).optional(),
     },
   ),
-  cancelBatch: {
-    ...read(
-      '/list-batches/{id}/cancellation',
-      'Cancel the rows of a batch that have not begun',
-      ListBatch,
-      { id: batchId },
-    ),
-    ...decision,
-  },
+  cancelBatch: decide(
+    '/list-batches/{id}/cancellation',
+    'Cancel the rows of a batch that have not begun',
+    ListBatch,
+    { id: batchId },
+  ),
 } as const
 
 export const ROUTES: Readonly<Record<RouteName, Route>> = {
@@ -339,15 +339,12 @@ export const ROUTES: Readonly<Record<RouteName, Route>> = {
     pageOf(Schema.Operation),
     paged,
   ),
-  clearPrepayment: {
-    ...read(
-      '/prepayments/{id}/clearance',
-      'Say that the books have accounted for a prepayment, so that it stops no invoice',
-      Schema.Operation,
-      { id },
-    ),
-    ...decision,
-  },
+  clearPrepayment: decide(
+    '/prepayments/{id}/clearance',
+    'Say that the books have accounted for a prepayment, so that it stops no invoice',
+    Schema.Operation,
+    { id },
+  ),
   listOffers: read(
     '/offers',
     'List the offers from and to the service that still keep money',
@@ -385,7 +382,7 @@ export const ROUTES: Readonly<Record<RouteName, Route>> = {
     wait: wait(0),
   }),
   approveOperation: {
-    ...read(
+    ...decide(
       '/operations/{id}/approval',
       'Approve an operation as a second person',
       Schema.Operation,
@@ -396,17 +393,15 @@ export const ROUTES: Readonly<Record<RouteName, Route>> = {
         wait: wait(WAIT_SECONDS),
       },
     ),
-    ...decision,
     reportsOutcome: true,
   },
   declineOperation: {
-    ...read(
+    ...decide(
       '/operations/{id}/refusal',
       'Decline an operation that waits for approval',
       Schema.Operation,
       { id },
     ),
-    ...decision,
     reportsOutcome: true,
   },
   getApprovalRule: read(

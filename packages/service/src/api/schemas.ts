@@ -1,31 +1,30 @@
-/**
- * The schemas of the API's values. They validate requests, and become the schemas of the OpenAPI document.
- * @module
- */
 import { z } from 'zod'
 import {
   amount,
+  answerOf,
   anyObject,
   asset,
   assetId,
   AUDITED,
   block,
   BY_ACCOUNT,
-  flag,
   Cause,
+  flag,
   GAPS,
   invoiceNumber,
   list,
-  named,
   NAMED,
+  named,
   NEW_NAME,
   NEW_NAME_RULE,
   newName,
+  optionalText,
   party,
   PAYMENT_KINDS,
   Problem,
   PROBLEM,
   REFERENCE,
+  requestOf,
   shownAmount,
   text,
   time,
@@ -34,6 +33,10 @@ import {
 } from './fields.ts'
 import { INVOICE_BODIES, Offer, PaidInvoice, Receivable } from './invoice-schemas.ts'
 import { BatchSummary, ListPlace } from './list-schemas.ts'
+/**
+ * The schemas of the API's values. They validate requests, and become the schemas of the OpenAPI document.
+ * @module
+ */
 import { Party } from './party-schema.ts'
 import { REQUEST_OPTIONS, TERMS_OPTIONS } from './payment-options.ts'
 import { Transfer, TRANSFER_BODIES, TransferPart, TransferTerms } from './transfer-schemas.ts'
@@ -56,77 +59,73 @@ const PAYMENT = {
 export const KEY_PATTERN: RegExp = /^[!-~]{1,255}$/
 const BATCH_MAX = 1000
 
-export const PaymentBatch: z.ZodType<Api.PaymentBatch> = named(
+export const PaymentBatch: z.ZodType<Api.PaymentBatch> = requestOf(
   'PaymentBatch',
   'Payments that succeed or fail each by itself.',
-  z.strictObject({
+  {
     payments: z
       .array(
-        named(
-          'BatchPayment',
-          'A payment with its idempotency key.',
-          z.strictObject({
-            key: z.string().regex(KEY_PATTERN, 'must be 1 to 255 visible ASCII characters'),
-            ...PAYMENT,
-          }),
-        ),
+        requestOf('BatchPayment', 'A payment with its idempotency key.', {
+          key: z.string().regex(KEY_PATTERN, 'must be 1 to 255 visible ASCII characters'),
+          ...PAYMENT,
+        }),
       )
       .min(1)
       .max(BATCH_MAX)
       .readonly(),
-  }),
+  },
 )
 
-export const Member: z.ZodType<Api.Member> = named(
+export const Member: z.ZodType<Api.Member> = answerOf(
   'Member',
   'The organisation whose service answers.',
-  z.object({
+  {
     name: z.string(),
     displayName: z.string(),
     user: z.string().describe('The name of the caller.'),
     groups: list(
-      named(
-        'Group',
-        'A ledger of the member.',
-        z.object({ number: z.int32(), name: z.string(), mayWrite: z.boolean() }),
-      ),
+      answerOf('Group', 'A ledger of the member.', {
+        number: z.int32(),
+        name: z.string(),
+        mayWrite: z.boolean(),
+      }),
     ),
-  }),
+  },
 )
 
-export const Asset: z.ZodType<Api.Asset> = named(
+export const Asset: z.ZodType<Api.Asset> = answerOf(
   'Asset',
   'Money that a group knows by a name.',
-  z.object({
+  {
     name: z.string(),
     assetId,
     decimals: z.int32(),
     isHidden: z.boolean().describe('Whether only the parties and the auditor read its amounts.'),
-    token: z.string().describe('The address of a public asset.').optional(),
+    token: optionalText('The address of a public asset.'),
     supply: shownAmount.describe('What has been issued and not redeemed.').optional(),
     ...AUDITED,
     ...GAPS,
     issuer: Party.optional(),
-  }),
+  },
 )
 
-export const Balance: z.ZodType<Api.Balance> = named(
+export const Balance: z.ZodType<Api.Balance> = answerOf(
   'Balance',
   'What one account has of one asset.',
-  z.object({
+  {
     account: z.string(),
     asset: Asset,
     amount: shownAmount.describe('What the account can pay. Absent with a problem.').optional(),
     locked: shownAmount.describe('What its open offers keep.').optional(),
     problem: z.string().optional(),
     cause: Cause.optional(),
-  }),
+  },
 )
 
-export const Payment: z.ZodType<Api.Payment> = named(
+export const Payment: z.ZodType<Api.Payment> = answerOf(
   'Payment',
   'Money that has moved. Without from it was issued, and without to it was withdrawn.',
-  z.object({
+  {
     kind: z.enum(PAYMENT_KINDS).optional(),
     ...REFERENCE,
     from: Party.optional(),
@@ -135,64 +134,56 @@ export const Payment: z.ZodType<Api.Payment> = named(
     assetId,
     issuer: Party.optional(),
     amount: shownAmount.describe('Absent if no viewing key of this member reads it.').optional(),
-    smallestUnits: z.string().describe('The amount as the chain counts it.').optional(),
-    offer: z.string().describe('The offer that the payment has settled.').optional(),
+    smallestUnits: optionalText('The amount as the chain counts it.'),
+    offer: optionalText('The offer that the payment has settled.'),
     invoice: PaidInvoice.optional(),
     transfer: TransferPart.optional(),
     transaction: z.string(),
     block,
     time,
-  }),
+  },
 )
 
-export const Document: z.ZodType<Api.Document> = named(
+export const Document: z.ZodType<Api.Document> = answerOf(
   'Document',
   'A document for some members.',
-  z.object({
+  {
     id: z.string(),
     number: z.int32().describe('Its position in the group, from 0.').optional(),
-    name: z.string().describe('Absent unless the node of this member has the content.').optional(),
+    name: optionalText('Absent unless the node of this member has the content.'),
     size: z.int32().optional(),
     sender: Party,
     signer: Party.optional().describe(
       'The key that has sent it, if that is no named account of the sender.',
     ),
     recipients: list(
-      named(
-        'Recipient',
-        'A member that gets a document.',
-        z.object({
-          party: Party,
-          status: z.string().describe('waiting, received, missing or wrong.'),
-        }),
-      ),
+      answerOf('Recipient', 'A member that gets a document.', {
+        party: Party,
+        status: z.string().describe('waiting, received, missing or wrong.'),
+      }),
     ),
     isErased: z.boolean(),
     ...GAPS,
     time,
-  }),
+  },
 )
 
-export const ApprovalRule: z.ZodType<Api.ApprovalRule> = named(
+export const ApprovalRule: z.ZodType<Api.ApprovalRule> = requestOf(
   'ApprovalRule',
   'Which operations need two people. Without people, none does.',
-  z.strictObject({
+  {
     people: z.array(text('A user or an API token.')).max(200).readonly(),
     limits: z
       .array(
-        named(
-          'Limit',
-          'What one person may pay. An asset without a limit always needs two.',
-          z.strictObject({
-            asset,
-            amount,
-            perDay: amount
-              .describe(
-                'The sum of such payments on one day, in UTC. A new rule without it gets the value of amount.',
-              )
-              .optional(),
-          }),
-        ),
+        requestOf('Limit', 'What one person may pay. An asset without a limit always needs two.', {
+          asset,
+          amount,
+          perDay: amount
+            .describe(
+              'The sum of such payments on one day, in UTC. A new rule without it gets the value of amount.',
+            )
+            .optional(),
+        }),
       )
       .max(200)
       .readonly(),
@@ -201,7 +192,7 @@ export const ApprovalRule: z.ZodType<Api.ApprovalRule> = named(
       .max(200)
       .readonly()
       .optional(),
-  }),
+  },
 )
 
 export const Terms: z.ZodType<Api.Terms> = named(
@@ -277,88 +268,65 @@ export const Result: z.ZodType<Api.Result> = named(
     .partial(),
 )
 
-const ContractCall = named(
-  'ContractCall',
-  'A call of a published contract.',
-  z.strictObject({
-    contract: text('Its published name, MEMBER/NAME, or its address.'),
-    function: text('The name or the signature of the function.', 1000),
-    arguments: values.optional(),
-    ...BY_ACCOUNT,
-  }),
-)
+const ContractCall = requestOf('ContractCall', 'A call of a published contract.', {
+  contract: text('Its published name, MEMBER/NAME, or its address.'),
+  function: text('The name or the signature of the function.', 1000),
+  arguments: values.optional(),
+  ...BY_ACCOUNT,
+})
 
 /** The schema of each operation's request body. `sendDocument` has none, because its body is the document. */
 export const BODIES: {
   readonly [TKind in Exclude<Api.Kind, 'sendDocument'>]: z.ZodType<Api.Requests[TKind]>
 } = {
-  openAccount: named(
-    'NewAccount',
-    'An account, which is created unless it exists.',
-    z.strictObject({
-      name: newName,
-      asset: asset.describe('A hidden asset in which it shall receive money.').optional(),
-    }),
-  ),
-  createAsset: named(
-    'AssetRequest',
-    'A new asset, which only this account issues.',
-    z.strictObject({
-      name: z
-        .string()
-        .regex(new RegExp(`^([^/]{1,64}/)?${NEW_NAME}$`), NEW_NAME_RULE)
-        .describe('NAME, or MEMBER/NAME with the own name if another member has taken NAME.'),
-      decimals: whole(
-        'Digits after the point. A hidden asset has fewer than 2^64 smallest units.',
-        0,
-        18,
-      ),
-      isPublic: flag('Makes it an ERC-20 token, whose amounts all members see.'),
-      ...BY_ACCOUNT,
-    }),
-  ),
-  redeem: named(
-    'RedemptionRequest',
-    'Money for its issuer. All members see the amount.',
-    z.strictObject({ asset, amount, ...BY_ACCOUNT }),
-  ),
-  issue: named(
-    'NewIssue',
-    'New money. All members see the amount.',
-    z.strictObject({
-      asset,
-      amount,
-      to: party('Who gets it; by default the issuer').optional(),
-      ...BY_ACCOUNT,
-    }),
-  ),
-  pay: named('PaymentRequest', 'A payment.', z.strictObject(PAYMENT)),
+  openAccount: requestOf('NewAccount', 'An account, which is created unless it exists.', {
+    name: newName,
+    asset: asset.describe('A hidden asset in which it shall receive money.').optional(),
+  }),
+  createAsset: requestOf('AssetRequest', 'A new asset, which only this account issues.', {
+    name: z
+      .string()
+      .regex(new RegExp(`^([^/]{1,64}/)?${NEW_NAME}$`), NEW_NAME_RULE)
+      .describe('NAME, or MEMBER/NAME with the own name if another member has taken NAME.'),
+    decimals: whole(
+      'Digits after the point. A hidden asset has fewer than 2^64 smallest units.',
+      0,
+      18,
+    ),
+    isPublic: flag('Makes it an ERC-20 token, whose amounts all members see.'),
+    ...BY_ACCOUNT,
+  }),
+  redeem: requestOf('RedemptionRequest', 'Money for its issuer. All members see the amount.', {
+    asset,
+    amount,
+    ...BY_ACCOUNT,
+  }),
+  issue: requestOf('NewIssue', 'New money. All members see the amount.', {
+    asset,
+    amount,
+    to: party('Who gets it; by default the issuer').optional(),
+    ...BY_ACCOUNT,
+  }),
+  pay: requestOf('PaymentRequest', 'A payment.', PAYMENT),
   ...INVOICE_BODIES,
   ...TRANSFER_BODIES,
-  deploy: named(
-    'NewDeployment',
-    'A contract, whose name and ABI are published.',
-    z.strictObject({
-      name: text('The name under which members call it.', 64),
-      artifact: anyObject.describe('The file of bcos-ts compile, Hardhat or Foundry.'),
-      arguments: values.optional(),
-      ...BY_ACCOUNT,
-    }),
-  ),
+  deploy: requestOf('NewDeployment', 'A contract, whose name and ABI are published.', {
+    name: text('The name under which members call it.', 64),
+    artifact: anyObject.describe('The file of bcos-ts compile, Hardhat or Foundry.'),
+    arguments: values.optional(),
+    ...BY_ACCOUNT,
+  }),
   call: ContractCall,
   setApprovalRule: ApprovalRule,
 }
 
-export const Operation: z.ZodType<Api.Operation> = named(
+export const Operation: z.ZodType<Api.Operation> = answerOf(
   'Operation',
   'One write of the member. It takes effect at most once.',
-  z.object({
+  {
     id: z.string(),
-    key: z.string().describe('Its idempotency key.').optional(),
-    approvalId: z
-      .string()
-      .describe('While it awaits approval: an id that approves only this content.')
-      .optional(),
+    key: optionalText('Its idempotency key.'),
+    approvalId: optionalText('While it awaits approval: an id that approves only this content.'),
     kind: z
       .custom<Api.Operation['kind']>()
       .meta({ type: 'string' })
@@ -378,31 +346,31 @@ export const Operation: z.ZodType<Api.Operation> = named(
     block: block.optional(),
     result: Result.optional(),
     problem: Problem.optional(),
-  }),
+  },
 )
 
 const operations = list(Operation).describe('Those of a batch, in the order of its payments.')
 
-export const BatchOutcome: z.ZodType = named(
+export const BatchOutcome: z.ZodType = answerOf(
   'BatchOutcome',
   'Where the payments of a batch stand.',
-  z.object({ operations }),
+  { operations },
 )
 
-export const Failure: z.ZodType = named(
+export const Failure: z.ZodType = answerOf(
   'Failure',
   'The answer to a request that has not succeeded.',
-  z.object({
+  {
     ...PROBLEM,
     operation: Operation.optional(),
     operations: operations.optional(),
-  }),
+  },
 )
 
-export const Message: z.ZodType<Api.Message> = named(
+export const Message: z.ZodType<Api.Message> = answerOf(
   'Message',
   'News for the member. It has the one member that belongs to its kind.',
-  z.object({
+  {
     id: z.string().describe('The same in each delivery.'),
     kind: z.enum(MESSAGE_KINDS),
     text: z.string(),
@@ -413,29 +381,22 @@ export const Message: z.ZodType<Api.Message> = named(
     receivable: Receivable.optional(),
     transfer: Transfer.optional(),
     buyer: Party.optional().describe('The new owner, if the news is the sale of a receivable.'),
-  }),
+  },
 )
 
-export const EvidenceFile: z.ZodType<Api.EvidenceFile> = named(
+export const EvidenceFile: z.ZodType<Api.EvidenceFile> = answerOf(
   'EvidenceFile',
   'What a third party verifies without a node.',
-  z.object({
+  {
     evidence: anyObject.describe('The content of a file of bcos-ts evidence.'),
     disclosure: anyObject.describe('The proof of a hidden amount.').optional(),
-  }),
+  },
 )
 
 export function pageOf<T>(item: z.ZodType<T>): z.ZodType<Api.Page<T>> {
-  return named(
-    `${NAMED.get(item)?.id}Page`,
-    'Part of a list.',
-    z.object({
-      items: list(item),
-      next: z
-        .string()
-        .describe('The cursor of the next page. The list is complete without it.')
-        .optional(),
-      ...GAPS,
-    }),
-  )
+  return answerOf(`${NAMED.get(item)?.id}Page`, 'Part of a list.', {
+    items: list(item),
+    next: optionalText('The cursor of the next page. The list is complete without it.'),
+    ...GAPS,
+  })
 }

@@ -1,20 +1,21 @@
-/**
- * The schemas of statements and of their requests.
- * @module
- */
 import { z } from 'zod'
 import {
+  answerOf,
   asset,
   block,
   GAPS,
   list,
-  named,
+  optionalText,
   PAYMENT_KINDS,
   REFERENCE,
   shownAmount,
   text,
 } from './fields.ts'
 import { PaidInvoice } from './invoice-schemas.ts'
+/**
+ * The schemas of statements and of their requests.
+ * @module
+ */
 import { Party } from './party-schema.ts'
 import { Asset } from './schemas.ts'
 import { Transfer, TransferPart } from './transfer-schemas.ts'
@@ -54,41 +55,34 @@ const HOLDING = {
   balance: shownAmount.describe('What the account owns, with pending income and locked money.'),
   locked: shownAmount.describe('The part of the balance that offers keep.'),
 }
-const Holding = named('Holding', 'What an account owns at one moment.', z.object(HOLDING))
+const Holding = answerOf('Holding', 'What an account owns at one moment.', HOLDING)
 
-const Movement = named(
-  'Movement',
-  'One line of a statement, with the balance after it.',
-  z.object({
-    id: z.string().describe('The same in every statement of this account and asset.'),
-    kind: z.enum([...PAYMENT_KINDS, 'lock', 'release']),
-    time: localTime,
-    block,
-    amount: shownAmount,
-    change: shownAmount.describe(
-      'What it adds to the balance: negative for a debit, and 0 if the money stays in the account.',
-    ),
-    ...HOLDING,
-    party: Party.optional(),
-    realParty: z
-      .string()
-      .describe(
-        'The payer or receiver in another group, where party is the issuer that carries the transfer.',
-      )
-      .optional(),
-    movedBy: Party.optional(),
-    ...REFERENCE,
-    invoice: PaidInvoice.optional(),
-    transfer: TransferPart.optional(),
-    offer: z.string().optional(),
-    transaction: z.string().optional(),
-  }),
-)
+const Movement = answerOf('Movement', 'One line of a statement, with the balance after it.', {
+  id: z.string().describe('The same in every statement of this account and asset.'),
+  kind: z.enum([...PAYMENT_KINDS, 'lock', 'release']),
+  time: localTime,
+  block,
+  amount: shownAmount,
+  change: shownAmount.describe(
+    'What it adds to the balance: negative for a debit, and 0 if the money stays in the account.',
+  ),
+  ...HOLDING,
+  party: Party.optional(),
+  realParty: optionalText(
+    'The payer or receiver in another group, where party is the issuer that carries the transfer.',
+  ),
+  movedBy: Party.optional(),
+  ...REFERENCE,
+  invoice: PaidInvoice.optional(),
+  transfer: TransferPart.optional(),
+  offer: z.string().optional(),
+  transaction: z.string().optional(),
+})
 
-export const Statement: z.ZodType<Api.Statement> = named(
+export const Statement: z.ZodType<Api.Statement> = answerOf(
   'Statement',
   'All that has happened to one asset of one account in a period.',
-  z.object({
+  {
     account: z.string(),
     accountId: z.string().describe('Identifies group, account and asset in a camt.053 file.'),
     asset: Asset,
@@ -105,12 +99,9 @@ export const Statement: z.ZodType<Api.Statement> = named(
     underWay: list(Transfer)
       .describe('The transfers from or to this account that had not ended at its close.')
       .optional(),
-    next: z
-      .string()
-      .describe(
-        'Only with a limit: the cursor of the next part, which opens with this closing balance.',
-      )
-      .optional(),
+    next: optionalText(
+      'Only with a limit: the cursor of the next part, which opens with this closing balance.',
+    ),
     ...GAPS,
-  }),
+  },
 )

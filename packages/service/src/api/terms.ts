@@ -3,7 +3,7 @@
  * operation has its own.
  * @module
  */
-import type { Cause, Optional } from './basic-types.ts'
+import type { Audited, Optional } from './basic-types.ts'
 import type { InvoiceChoices } from './invoice-types.ts'
 import type { BatchSummary, ListPlace } from './list-types.ts'
 import type { PaymentOptions } from './payment-options.ts'
@@ -29,8 +29,7 @@ export interface MoneyTerms extends Optional<{ issuer: string }> {
 }
 
 /** The terms of an operation that spends money. The auditor can read a hidden amount. */
-export type SpendingTerms = MoneyTerms &
-  Optional<{ auditor: string; notice: string; noticeCause: Cause }>
+export type SpendingTerms = MoneyTerms & Audited
 
 /** The invoice that an operation concerns. `name` is that of its document. */
 export interface InvoiceTerms extends Optional<{

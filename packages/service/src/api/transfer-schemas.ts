@@ -1,22 +1,25 @@
-/**
- * The schemas of transfers between groups, of the links by which an issuer offers them, and of their requests.
- * @module
- */
 import { z } from 'zod'
 import {
   amount,
+  answerOf,
   asset,
   BY_ACCOUNT,
   Cause,
+  flag,
   GAPS,
   hash,
   list,
-  named,
+  optionalText,
   party,
+  requestOf,
   shownAmount,
   text,
   time,
 } from './fields.ts'
+/**
+ * The schemas of transfers between groups, of the links by which an issuer offers them, and of their requests.
+ * @module
+ */
 import { Party } from './party-schema.ts'
 import { REQUEST_OPTIONS } from './payment-options.ts'
 import type * as Api from './transfer-types.ts'
@@ -32,10 +35,10 @@ const reason = z
     'Why the issuer has returned it. closed: the link has ended. limit: that of the day was reached. receiver: it has no account there, or may no longer use it. unreadable: the order or its reference. unpaid: the payment there has failed, for example for lack of money. decided: by people of the issuer.',
   )
 
-export const AssetLink: z.ZodType<Api.AssetLink> = named(
+export const AssetLink: z.ZodType<Api.AssetLink> = answerOf(
   'AssetLink',
   'An asset that its issuer pays out in another group.',
-  z.object({
+  {
     address: z.string().describe('Of its contract.'),
     asset: z.string(),
     issuer: Party,
@@ -43,56 +46,50 @@ export const AssetLink: z.ZodType<Api.AssetLink> = named(
     limit: shownAmount.describe('What the issuer delivers on one day, in UTC.'),
     isOpen: z.boolean(),
     receivers: list(z.string()).describe('The members that may have an account in that group.'),
-  }),
+  },
 )
 
-export const TransferPart: z.ZodType<Api.TransferPart> = named(
+export const TransferPart: z.ZodType<Api.TransferPart> = answerOf(
   'TransferPart',
   'What a payment is in a transfer between groups.',
-  z.object({
+  {
     id,
     role,
     link: z.string().describe('The address of the link in this group.'),
     group: z.string().describe('The name of the other group.'),
-    party: z
-      .string()
-      .describe('The real payer of a delivery. Otherwise the receiver in the other group.')
-      .optional(),
+    party: optionalText('The real payer of a delivery. Otherwise the receiver in the other group.'),
     reason: reason.optional(),
-  }),
+  },
 )
 
-export const Transfer: z.ZodType<Api.Transfer> = named(
+export const Transfer: z.ZodType<Api.Transfer> = answerOf(
   'Transfer',
   'Money that goes from one group to another, through its issuer.',
-  z.object({
+  {
     id,
     state: z.enum(['waiting', 'delivered', 'returned']),
     from: z.string(),
     fromGroup: z.string(),
-    to: z.string().describe('Absent if no key of this member reads it.').optional(),
+    to: optionalText('Absent if no key of this member reads it.'),
     toGroup: z.string(),
     amount: shownAmount.optional(),
     asset: z.string(),
     issuer: Party,
     reference: z.string().optional(),
     time,
-    payment: z.string().describe('The hash of the delivery or the return.').optional(),
-    isVerified: z
-      .boolean()
-      .describe('Whether this member has read that payment. Otherwise the issuer reports it.')
-      .optional(),
+    payment: optionalText('The hash of the delivery or the return.'),
+    isVerified: flag('Whether this member has read that payment. Otherwise the issuer reports it.'),
     reason: reason.optional(),
-    problem: z.string().describe('Why it waits.').optional(),
+    problem: optionalText('Why it waits.'),
     cause: Cause.optional(),
     ...GAPS,
-  }),
+  },
 )
 
-export const TransferTerms: z.ZodType<Api.TransferTerms> = named(
+export const TransferTerms: z.ZodType<Api.TransferTerms> = answerOf(
   'TransferTerms',
   'What an operation does in a transfer or a link.',
-  z.object({
+  {
     group: z.int32().describe('The number of the other group.'),
     role: role.optional(),
     id: id.optional(),
@@ -101,47 +98,41 @@ export const TransferTerms: z.ZodType<Api.TransferTerms> = named(
     reason: reason.optional(),
     otherAsset: z.string().optional(),
     payment: z.string().optional(),
-  }),
+  },
 )
 
 export const TRANSFER_BODIES: {
   readonly [TKind in keyof Api.TransferRequests]: z.ZodType<Api.TransferRequests[TKind]>
 } = {
-  linkAsset: named(
+  linkAsset: requestOf(
     'LinkRequest',
     'A link from an own asset to the own one of that name in another group. Transfers need one in each of the two groups.',
-    z.strictObject({
+    {
       asset,
       toGroup,
       limit: amount.describe('What the service delivers on one day, in UTC. 0 closes the link.'),
-      isCorrected: z
-        .boolean()
-        .describe('People have corrected the transfers that have stopped the link.')
-        .optional(),
-    }),
+      isCorrected: flag('People have corrected the transfers that have stopped the link.'),
+    },
   ),
-  transfer: named(
+  transfer: requestOf(
     'TransferRequest',
     'A payment to another group. Its operation ends when the issuer has the money, and getTransfer shows the rest.',
-    z.strictObject({
+    {
       to: party('The receiver in that group'),
       toGroup,
       amount,
       asset,
       ...BY_ACCOUNT,
       ...REQUEST_OPTIONS,
-    }),
+    },
   ),
-  endTransfer: named(
+  endTransfer: requestOf(
     'TransferEnding',
     'The decision of an issuer whose service cannot tell whether it has delivered a transfer, or whose delivery was lost.',
-    z.strictObject({
+    {
       transfer: hash('Its id.'),
       deliveredBy: hash('The delivery. Without it, the money is returned.').optional(),
-      deliversAgain: z
-        .boolean()
-        .describe('Repeats a lost delivery instead of the return.')
-        .optional(),
-    }),
+      deliversAgain: flag('Repeats a lost delivery instead of the return.'),
+    },
   ),
 }

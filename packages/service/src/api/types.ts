@@ -2,7 +2,7 @@
  * The types of the service's requests and answers. `schemas.ts` describes and validates each value.
  * @module
  */
-import type { Cause, GapCauses, Optional, Party, Problem } from './basic-types.ts'
+import type { Audited, Cause, Gaps, Optional, Party, Problem } from './basic-types.ts'
 import type { InvoiceSums } from './invoice-types.ts'
 import type { ListBatch, ListCheck, ListRequest, ListRow } from './list-types.ts'
 import type { PaymentOptions } from './payment-options.ts'
@@ -29,15 +29,8 @@ export interface Member {
 }
 
 /** An asset: money that a group knows by a name. */
-export interface Asset extends Optional<{
-  assetId: string
-  issuer: Party
-  token: string
-  supply: string
-  auditor: string
-  notice: string
-  noticeCause: Cause
-}> {
+export interface Asset
+  extends Audited, Optional<{ assetId: string; issuer: Party; token: string; supply: string }> {
   readonly name: string
   readonly decimals: number
   readonly isHidden: boolean
@@ -119,7 +112,7 @@ export interface Movement
  * All that has happened to one asset of one account in a period. `underWay` are the transfers between groups that were in flight at
  * its end.
  */
-export interface Statement {
+export interface Statement extends Gaps {
   readonly account: string
   readonly accountId: string
   readonly asset: Asset
@@ -133,8 +126,6 @@ export interface Statement {
   readonly closing: Holding
   readonly underWay?: readonly Transfer[] | undefined
   readonly next?: string | undefined
-  readonly gaps?: readonly string[] | undefined
-  readonly gapCauses?: GapCauses | undefined
 }
 
 /** The asset, account and period for which an account statement is requested. */
@@ -249,18 +240,12 @@ export interface Requests extends TransferRequests {
   readonly repayReceivable: OfReceivable & Optional<Money & { paysInFull: boolean }>
   readonly rejectReceivable: OfReceivable
   readonly cancelReceivable: OfReceivable
-  readonly makeOffer: ByAccount &
-    Money & { readonly receivable: number } & Optional<{
-      minutes: number
-      isRepayment: boolean
-      allowsOverpayment: boolean
-    }>
-  readonly acceptOffer: ByAccount &
-    Money & { readonly receivable: number } & Optional<{
-      buyer: string
-      isRepayment: boolean
-      paysInFull: boolean
-    }>
+  readonly makeOffer: OfReceivable &
+    Money &
+    Optional<{ minutes: number; isRepayment: boolean; allowsOverpayment: boolean }>
+  readonly acceptOffer: OfReceivable &
+    Money &
+    Optional<{ buyer: string; isRepayment: boolean; paysInFull: boolean }>
   readonly releaseOffer: ByAccount & { readonly offer: string }
   readonly deploy: ByAccount &
     Arguments & { readonly name: string; readonly artifact: Readonly<Record<string, unknown>> }
@@ -349,11 +334,7 @@ export interface Message extends Optional<{
 }
 
 /** One page of a listing. `next` is the cursor of the next page, and is absent on the last one. */
-export interface Page<T> extends Optional<{
-  next: string
-  gaps: readonly string[]
-  gapCauses: GapCauses
-}> {
+export interface Page<T> extends Gaps, Optional<{ next: string }> {
   readonly items: readonly T[]
 }
 
@@ -401,7 +382,7 @@ export type Api = { readonly [TKind in Kind]: Write<TKind> } & {
   readonly listReceivables: [Paged<ReceivableFilter>, Page<Receivable>]
   readonly getReceivable: [InGroup<{ readonly receivable: number }>, Receivable]
   readonly listPrepayments: [Paged, Page<Operation>]
-  readonly clearPrepayment: [InGroup<{ readonly id: string }>, Operation]
+  readonly clearPrepayment: [ById, Operation]
   readonly listOffers: [InGroup, Page<Offer>]
   readonly query: [InGroup<ContractCall>, Result]
   readonly getEvidence: [
