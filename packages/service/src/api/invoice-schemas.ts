@@ -1,3 +1,7 @@
+/**
+ * The schemas of invoices and offers, and of the requests about them.
+ * @module
+ */
 import { OFFER_MINUTES_MAX } from '@bcos-ts/protocol/internal/hidden'
 import { z } from 'zod'
 import {
@@ -21,10 +25,6 @@ import {
   time,
   whole,
 } from './fields.ts'
-/**
- * The schemas of invoices and offers, and of the requests about them.
- * @module
- */
 import { Party } from './party-schema.ts'
 import type * as Api from './types.ts'
 

@@ -1,11 +1,11 @@
-import type { z } from 'zod'
-import { BY_ACCOUNT, dueDate, flag, hash, text, whole } from './fields.ts'
-import { Offer, Receivable } from './invoice-schemas.ts'
-import { LIST_BYTES_MAX, LIST_PARAMETERS, ListBatch, ListCheck, ListRow } from './list-schemas.ts'
 /**
  * The definition of the API: each route with its path, its required right and its schemas.
  * @module
  */
+import type { z } from 'zod'
+import { BY_ACCOUNT, dueDate, flag, hash, text, whole } from './fields.ts'
+import { Offer, Receivable } from './invoice-schemas.ts'
+import { LIST_BYTES_MAX, LIST_PARAMETERS, ListBatch, ListCheck, ListRow } from './list-schemas.ts'
 import { Party } from './party-schema.ts'
 import * as Schema from './schemas.ts'
 import { BODIES, pageOf } from './schemas.ts'

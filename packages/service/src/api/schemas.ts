@@ -1,3 +1,7 @@
+/**
+ * The schemas of the API's values. They validate requests, and become the schemas of the OpenAPI document.
+ * @module
+ */
 import { z } from 'zod'
 import {
   amount,
@@ -33,10 +37,6 @@ import {
 } from './fields.ts'
 import { INVOICE_BODIES, Offer, PaidInvoice, Receivable } from './invoice-schemas.ts'
 import { BatchSummary, ListPlace } from './list-schemas.ts'
-/**
- * The schemas of the API's values. They validate requests, and become the schemas of the OpenAPI document.
- * @module
- */
 import { Party } from './party-schema.ts'
 import { REQUEST_OPTIONS, TERMS_OPTIONS } from './payment-options.ts'
 import { Transfer, TRANSFER_BODIES, TransferPart, TransferTerms } from './transfer-schemas.ts'

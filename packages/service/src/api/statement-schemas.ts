@@ -1,3 +1,7 @@
+/**
+ * The schemas of statements and of their requests.
+ * @module
+ */
 import { z } from 'zod'
 import {
   answerOf,
@@ -12,10 +16,6 @@ import {
   text,
 } from './fields.ts'
 import { PaidInvoice } from './invoice-schemas.ts'
-/**
- * The schemas of statements and of their requests.
- * @module
- */
 import { Party } from './party-schema.ts'
 import { Asset } from './schemas.ts'
 import { Transfer, TransferPart } from './transfer-schemas.ts'

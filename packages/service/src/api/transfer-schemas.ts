@@ -1,3 +1,7 @@
+/**
+ * The schemas of transfers between groups, of the links by which an issuer offers them, and of their requests.
+ * @module
+ */
 import { z } from 'zod'
 import {
   amount,
@@ -16,10 +20,6 @@ import {
   text,
   time,
 } from './fields.ts'
-/**
- * The schemas of transfers between groups, of the links by which an issuer offers them, and of their requests.
- * @module
- */
 import { Party } from './party-schema.ts'
 import { REQUEST_OPTIONS } from './payment-options.ts'
 import type * as Api from './transfer-types.ts'

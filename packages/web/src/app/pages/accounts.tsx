@@ -1,6 +1,6 @@
 import { useState } from 'preact/hooks'
+import { RowButton } from '../parts/buttons.tsx'
 import { ExportKeyDialog } from '../parts/export-key-dialog.tsx'
-import { RowButton } from '../parts/form.tsx'
 import { Loading, PageTitle, Panel } from '../parts/layout.tsx'
 import { NewKeyForm } from '../parts/new-key-form.tsx'
 import { PermissionsPanel } from '../parts/permissions.tsx'

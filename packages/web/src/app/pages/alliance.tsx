@@ -10,7 +10,8 @@ import {
   OnlyForVoters,
   useDecisions,
 } from '../parts/alliance-part.tsx'
-import { Form, type FormValues, InputField, RowButton, TaskButton } from '../parts/form.tsx'
+import { RowButton, TaskButton } from '../parts/buttons.tsx'
+import { Form, type FormValues, InputField } from '../parts/form.tsx'
 import { InvitationsPanel } from '../parts/invitations.tsx'
 import { Badge, Facts, Field, Loading, PageTitle, Panel } from '../parts/layout.tsx'
 import { MemberKind } from '../parts/member-kind.tsx'

@@ -2,8 +2,7 @@ import type { ListBatch, ListRow, RowStatus } from '@bcos-ts/service/internal'
 import { useContext } from 'preact/hooks'
 import { cancelBatch, readBatch } from '../net/lists.ts'
 import { BatchBadge, progressOf } from '../parts/business/batches.tsx'
-import { Cause } from '../parts/business/cause.tsx'
-import { AuditorNotice, Waiting } from '../parts/business/cause.tsx'
+import { AuditorNotice, Cause, Waiting } from '../parts/business/cause.tsx'
 import { UserText } from '../parts/business/list.tsx'
 import { Decision } from '../parts/business/operation-panels.tsx'
 import { Orders } from '../parts/business/orders.tsx'
@@ -16,7 +15,7 @@ import { ROW_TONES, Totals } from '../parts/lists/rows.tsx'
 import { useListText } from '../parts/lists/words.tsx'
 import { sumsBy } from '../state/amounts.ts'
 import { useChain } from '../state/chain.ts'
-import { useFormats } from '../state/language.ts'
+import { useFormats, useText } from '../state/language.ts'
 import type { PageProps } from '../state/route.ts'
 import { ChangesContext, useHasRight } from '../state/service.ts'
 import { COMMAND_USER, useSession } from '../state/session.ts'
@@ -90,7 +89,7 @@ function Sums({ rows }: { readonly rows: readonly ListRow[] }) {
 }
 
 function OrderPanel({ batch }: Props) {
-  const l = useListText()
+  const [t, l] = [useText(), useListText()]
   const { b, list, user } = useWords()
   const formats = useFormats()
   const { totals, file, account, requestedBy, approvedBy, endedBy, time } = batch
@@ -102,7 +101,7 @@ function OrderPanel({ batch }: Props) {
       ))}
       <Facts
         facts={[
-          [l('file'), <UserText text={file} />],
+          [t('file'), <UserText text={file} />],
           [b('ownAccount'), account !== 'main' && account],
           [b('requestedBy'), user(requestedBy)],
           [l('requestedAt'), formats.time(Date.parse(time))],

@@ -2,6 +2,7 @@ import type { InboxItem, InboxOutcome } from '@bcos-ts/alliance'
 import { hasReason } from '@bcos-ts/common/internal'
 import { useEffect, useState } from 'preact/hooks'
 import { alliance } from '../net/alliance.ts'
+import { Button } from '../parts/buttons.tsx'
 import { Form, InputField } from '../parts/form.tsx'
 import { InboxGaps, Sentence } from '../parts/inbox-parts.tsx'
 import { Loading, PageTitle, Panel } from '../parts/layout.tsx'
@@ -88,13 +89,13 @@ function AnswerForm(props: {
           <InputField label={t('words')} name="words" size={28} required autoCapitalize="none" />
         )}
         {!isWithdrawn && (
-          <button type="submit" class="main" disabled={isLocked}>
-            {t(kind === 'group' ? 'accept' : 'approve')}
-          </button>
+          <Button
+            text={t(kind === 'group' ? 'accept' : 'approve')}
+            class="main"
+            disabled={isLocked}
+          />
         )}
-        <button type="button" disabled={isLocked} onClick={() => void answer(false)}>
-          {t('decline')}
-        </button>
+        <Button text={t('decline')} disabled={isLocked} onClick={() => answer(false)} />
       </Form>
     </>
   )

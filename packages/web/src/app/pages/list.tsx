@@ -5,6 +5,7 @@ import { useEffect, useRef, useState } from 'preact/hooks'
 import { checkList } from '../net/lists.ts'
 import { Cause } from '../parts/business/cause.tsx'
 import { useWords } from '../parts/business/words.ts'
+import { Button } from '../parts/buttons.tsx'
 import { Form } from '../parts/form.tsx'
 import { PageTitle, Panel } from '../parts/layout.tsx'
 import { sheetsIn } from '../parts/lists/causes.ts'
@@ -55,13 +56,11 @@ export function ListPage() {
   }
   const chooser = (
     <div class="list">
-      <button
-        type="button"
+      <Button
+        text={l(file === undefined ? 'chooseFile' : 'chooseAgain')}
         class={file === undefined ? 'main' : undefined}
         onClick={() => input.current?.click()}
-      >
-        {l(file === undefined ? 'chooseFile' : 'chooseAgain')}
-      </button>
+      />
       {file !== undefined && (
         <strong class="long">
           <bdi>{withoutBidi(file.name)}</bdi>
@@ -136,9 +135,7 @@ function ChosenFile({
           onSend={() => check()}
         >
           <ListFields causes={causes} isWorkbook={/\.xlsx$/i.test(file.name)} {...parts} />
-          <button type="submit" class={notice === 'fieldsChanged' ? 'main' : undefined}>
-            {l('checkAgain')}
-          </button>
+          <Button text={l('checkAgain')} class={notice === 'fieldsChanged' ? 'main' : undefined} />
         </Form>
         <div role="status" class="outcome">
           {notice !== undefined && <p class={isBad ? 'notice bad' : 'notice'}>{l(notice)}</p>}

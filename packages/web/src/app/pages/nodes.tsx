@@ -1,6 +1,7 @@
 import { type Client, Consensus } from '@bcos-ts/sdk'
-import { Form, type FormValues, optionsOf, TaskButton } from '../parts/form.tsx'
-import { Badge, Field, Loading, PageTitle, Panel } from '../parts/layout.tsx'
+import { TaskButton } from '../parts/buttons.tsx'
+import { Form, type FormValues, optionsFrom, optionsOf, SelectField } from '../parts/form.tsx'
+import { Badge, Loading, PageTitle, Panel } from '../parts/layout.tsx'
 import { NodeLabel, PageLink } from '../parts/references.tsx'
 import { ItemTable } from '../parts/table.tsx'
 import { outcomeOf, OutcomeText, useAction } from '../state/action.tsx'
@@ -149,17 +150,12 @@ function RolePanel({ members }: { readonly members: readonly Member[] }) {
   return (
     <Panel title={t('changeRole')}>
       <Form class="row" onSend={submit}>
-        <Field label={t('node')}>
-          <select name="node">
-            {optionsOf(
-              members.map(({ nodeId }) => nodeId),
-              (nodeId) => nodeName(chain, nodeId),
-            )}
-          </select>
-        </Field>
-        <Field label={t('role')}>
-          <select name="role">{optionsOf(['sealer', 'observer', 'free'], t)}</select>
-        </Field>
+        <SelectField label={t('node')} name="node">
+          {optionsFrom(members.map(({ nodeId }) => [nodeId, nodeName(chain, nodeId)]))}
+        </SelectField>
+        <SelectField label={t('role')} name="role">
+          {optionsOf(['sealer', 'observer', 'free'], t)}
+        </SelectField>
         <TaskButton task={action} text={t('sign')} />
       </Form>
       <OutcomeText action={action} />

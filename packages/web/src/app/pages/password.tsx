@@ -1,6 +1,7 @@
 import { useState } from 'preact/hooks'
 import { callServer } from '../net/server.ts'
-import { Form, type FormValues, TaskButton } from '../parts/form.tsx'
+import { TaskButton } from '../parts/buttons.tsx'
+import { Form, type FormValues } from '../parts/form.tsx'
 import { Field, PageTitle, Panel } from '../parts/layout.tsx'
 import { PasswordFields } from '../parts/password-fields.tsx'
 import { TaskOutcome, useTask } from '../state/action.tsx'

@@ -1,5 +1,6 @@
 import type { Problem } from '../../server/problem.ts'
 import { callServer } from '../net/server.ts'
+import { Button } from '../parts/buttons.tsx'
 import { Badge, Facts, Loading, PageTitle, Panel } from '../parts/layout.tsx'
 import { NodeLabel, nodeList } from '../parts/references.tsx'
 import { useChain } from '../state/chain.ts'
@@ -106,9 +107,7 @@ function FindingsPanel() {
     (a, b) => ORDER.indexOf(a.state) - ORDER.indexOf(b.state),
   )
   const again = (
-    <button type="button" disabled={answer.isLoading} onClick={answer.reload}>
-      {t('examineAgain')}
-    </button>
+    <Button text={t('examineAgain')} disabled={answer.isLoading} onClick={answer.reload} />
   )
   return (
     <Panel title={t('examination')} actions={again}>

@@ -1,4 +1,5 @@
 import type { IndexedRowChange } from '@bcos-ts/protocol/internal/ports'
+import { Button } from '../parts/buttons.tsx'
 import { cut, NamedValue, Time } from '../parts/chain-lists.tsx'
 import { Form, InputField } from '../parts/form.tsx'
 import { IndexList, IndexNotice } from '../parts/index-list.tsx'
@@ -26,7 +27,7 @@ export function RowHistoryPage({ args: [table = '', key] }: PageProps) {
       <IndexNotice isAboutRows />
       <Form class="row" onSend={({ text }) => open(text('key'))}>
         <InputField label={t('rowKey')} name="key" defaultValue={key} autoComplete="on" />
-        <button type="submit">{t('filter')}</button>
+        <Button text={t('filter')} />
       </Form>
       <IndexList
         title={t('newestFirst')}

@@ -6,7 +6,7 @@ import { Orders } from '../parts/business/orders.tsx'
 import { RedemptionsPanel } from '../parts/business/redemptions.tsx'
 import { RulePanel } from '../parts/business/rule-form.tsx'
 import { useWords } from '../parts/business/words.ts'
-import { type FormValues, InputField } from '../parts/form.tsx'
+import { type FormValues, InputField, SelectField } from '../parts/form.tsx'
 import { Field, Loading, PageTitle, Panel } from '../parts/layout.tsx'
 import { useChain } from '../state/chain.ts'
 import { useText } from '../state/language.ts'
@@ -73,12 +73,10 @@ function NewAssetPanel() {
             <input name="decimals" type="number" min={0} max={18} defaultValue="2" required />
           </Field>
         </div>
-        <Field label={b('whoSees')}>
-          <select name="amounts">
-            <option value="hidden">{b('partiesSee')}</option>
-            <option value="public">{b('allSee')}</option>
-          </select>
-        </Field>
+        <SelectField label={b('whoSees')} name="amounts">
+          <option value="hidden">{b('partiesSee')}</option>
+          <option value="public">{b('allSee')}</option>
+        </SelectField>
       </DraftForm>
     </Panel>
   )

@@ -6,6 +6,7 @@ import { AssetField, Choice, partyChoices, useChoices } from '../parts/business/
 import { Gaps } from '../parts/business/list.tsx'
 import { Reference } from '../parts/business/money-panels.tsx'
 import { assetText, invoiceText, partText, todayText, useWords } from '../parts/business/words.ts'
+import { Button } from '../parts/buttons.tsx'
 import { Form, type FormValues, InputField } from '../parts/form.tsx'
 import { Facts, PageTitle, Panel } from '../parts/layout.tsx'
 import { TransactionLink } from '../parts/references.tsx'
@@ -73,9 +74,7 @@ export function StatementPage() {
             required
             defaultValue={today}
           />
-          <button type="submit" class="main">
-            {s('show')}
-          </button>
+          <Button text={s('show')} class="main" />
         </Form>
         <Waiting error={parties.error ?? assets.error} isQuiet />
       </Panel>
@@ -96,13 +95,11 @@ function Answer({ query }: { readonly query: Query }) {
     setSaving({})
   }
   const button = (format: string, text: string) => (
-    <button
-      type="button"
+    <Button
+      text={text}
       disabled={saving.isBusy === true}
-      onClick={() => void save(format).catch((cause: unknown) => setSaving({ error: cause }))}
-    >
-      {text}
-    </button>
+      onClick={() => save(format).catch((cause: unknown) => setSaving({ error: cause }))}
+    />
   )
   const title = s('heading', {
     account: exactParty([query['member'], query['account']].filter(Boolean).join('/')),

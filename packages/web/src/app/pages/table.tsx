@@ -1,12 +1,13 @@
+import { csvHead, csvLine } from '@bcos-ts/common/internal'
 import { Tables } from '@bcos-ts/sdk'
 import { useState } from 'preact/hooks'
+import { Button } from '../parts/buttons.tsx'
 import { Loading, PageTitle, Panel } from '../parts/layout.tsx'
 import { PageLink } from '../parts/references.tsx'
 import { RowDialog } from '../parts/row-dialog.tsx'
 import { FilterForm, RowGrid } from '../parts/row-grid.tsx'
 import { CursorPager, useCursors } from '../parts/table.tsx'
 import { useChain } from '../state/chain.ts'
-import { csvHead, csvLine } from '../state/csv.ts'
 import { download } from '../state/download.ts'
 import { useText } from '../state/language.ts'
 import { OnlyForWriters, useMayWrite } from '../state/rights.tsx'
@@ -76,9 +77,7 @@ function Rows({ source, columns }: RowsProps) {
       <ComparisonNote filter={filter} />
       <div class="row">
         <OnlyForWriters>
-          <button type="button" onClick={() => setEdited('new')}>
-            {t('addRow')}
-          </button>
+          <Button text={t('addRow')} onClick={() => setEdited('new')} />
         </OnlyForWriters>
         <ExportButton source={source} columns={columns} filter={filter} />
       </div>
@@ -142,17 +141,15 @@ function ExportButton(props: {
   }
   return (
     <>
-      <button
-        type="button"
+      <Button
+        text={count === undefined ? t('exportCsv') : t('exporting', { n: count })}
         disabled={count !== undefined}
         onClick={() =>
           void save()
             .catch(setError)
             .finally(() => setCount(undefined))
         }
-      >
-        {count === undefined ? t('exportCsv') : t('exporting', { n: count })}
-      </button>
+      />
       <Loading error={error} isQuiet />
     </>
   )

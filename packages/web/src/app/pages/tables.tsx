@@ -1,7 +1,8 @@
 import { Tables } from '@bcos-ts/sdk'
 import { withRefusalAsCode } from '@bcos-ts/sdk/internal'
 import { useState } from 'preact/hooks'
-import { Form, type FormValues, InputField, TaskButton } from '../parts/form.tsx'
+import { Button, TaskButton } from '../parts/buttons.tsx'
+import { Form, type FormValues, InputField } from '../parts/form.tsx'
 import { Field, Loading, PageTitle, Panel } from '../parts/layout.tsx'
 import { PageLink } from '../parts/references.tsx'
 import { CursorPager, ItemTable, useCursors } from '../parts/table.tsx'
@@ -67,7 +68,7 @@ function OpenPanel() {
         }}
       >
         <InputField label={t('tableName')} name="name" required spellcheck={false} />
-        <button type="submit">{t('open')}</button>
+        <Button text={t('open')} />
       </Form>
     </Panel>
   )

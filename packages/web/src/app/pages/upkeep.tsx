@@ -1,6 +1,7 @@
 import type { BackupsAnswer } from '../../server/backups.ts'
 import { callServer } from '../net/server.ts'
 import { useWords } from '../parts/business/words.ts'
+import { Button } from '../parts/buttons.tsx'
 import { Time } from '../parts/chain-lists.tsx'
 import { Facts, Loading, PageTitle, Panel } from '../parts/layout.tsx'
 import { GroupMembersPanel } from '../parts/overview/members.tsx'
@@ -37,14 +38,12 @@ function BackupsPanel() {
       reload()
     })
   const button = value?.destination !== undefined && (
-    <button
-      type="button"
+    <Button
+      text={b('backUpNow')}
       class="main"
       disabled={task.isBusy || value.isRunning}
-      onClick={() => void start()}
-    >
-      {b('backUpNow')}
-    </button>
+      onClick={start}
+    />
   )
   return (
     <Panel title={b('backups')} actions={button}>

@@ -6,6 +6,7 @@ import { type Chain, useChain } from '../state/chain.ts'
 import { keepContract, type KeptContract } from '../state/kept-contracts.ts'
 import { useText } from '../state/language.ts'
 import { useReader } from '../state/signer.tsx'
+import { Button } from './buttons.tsx'
 import { Form, type FormValues, InputField } from './form.tsx'
 import { Field, Panel } from './layout.tsx'
 
@@ -52,7 +53,7 @@ export function AddContractPanel({
           <p role="alert" class="bad">
             {outcome?.isGood === false && outcome.text}
           </p>
-          <button type="submit">{t('add')}</button>
+          <Button text={t('add')} />
         </Form>
       </details>
     </Panel>

@@ -7,7 +7,8 @@ import { TaskOutcome, useTask } from '../state/action.tsx'
 import { useChain } from '../state/chain.ts'
 import { useLanguage, useText } from '../state/language.ts'
 import { useRepeatedAnswer } from '../state/use-answer.ts'
-import { Checkbox, type FormValues, InputField, optionsOf, RowButton } from './form.tsx'
+import { Button, RowButton } from './buttons.tsx'
+import { Checkbox, type FormValues, InputField, optionsOf, SelectField } from './form.tsx'
 import { Badge, Field, Loading, Panel } from './layout.tsx'
 import { SettingForm } from './settings-parts.tsx'
 import { ItemTable } from './table.tsx'
@@ -66,9 +67,7 @@ export function AlertsPanel({ onChange }: { readonly onChange: () => void }) {
           onCancel={() => setAdding(false)}
         />
       ) : (
-        <button type="button" onClick={() => setAdding(true)}>
-          {t('addAlert')}
-        </button>
+        <Button text={t('addAlert')} onClick={() => setAdding(true)} />
       )}
       <TaskOutcome task={task} />
     </Panel>
@@ -182,14 +181,13 @@ function AlertForm(props: {
   return (
     <SettingForm title={t('addAlert')} onSend={add} onCancel={props.onCancel}>
       <InputField label={t('alertName')} name="name" required maxLength={64} {...PLAIN} />
-      <Field label={t('alertFormat')}>
-        <select
-          name="format"
-          onChange={({ currentTarget }) => setRobot(currentTarget.value !== 'json')}
-        >
-          {optionsOf(FORMATS, (one) => t(`${one}Webhook`))}
-        </select>
-      </Field>
+      <SelectField
+        label={t('alertFormat')}
+        name="format"
+        onChange={({ currentTarget }) => setRobot(currentTarget.value !== 'json')}
+      >
+        {optionsOf(FORMATS, (one) => t(`${one}Webhook`))}
+      </SelectField>
       <ReceiverFields
         hint={t(needsSecret ? 'alertSecretNeeded' : 'alertSecretHint')}
         needsSecret={needsSecret}

@@ -20,7 +20,8 @@ import { OnlyFor, useHasRole } from '../state/role.tsx'
 import { linkTo, useRoute } from '../state/route.ts'
 import { ChainNodes, PROTECTIONS } from './alliance-chain.tsx'
 import { type AlliancePartProps, OnlyForVoters, useDecisions } from './alliance-part.tsx'
-import { Checkbox, Form, type FormValues, InputField, optionsOf, TaskButton } from './form.tsx'
+import { TaskButton } from './buttons.tsx'
+import { Checkbox, Form, type FormValues, InputField, optionsOf, SelectField } from './form.tsx'
 import { Badge, Facts, Field, Panel } from './layout.tsx'
 import { LeaveButton } from './leave-group.tsx'
 import { MemberKind } from './member-kind.tsx'
@@ -216,11 +217,9 @@ function RoleForm({ group, view, task }: GroupProps) {
     <details>
       <summary>{t('changeParts')}</summary>
       <Form class="row" onSend={vote}>
-        <Field label={t('organisation')}>
-          <select name="member">
-            {optionsOf(view.members.flatMap(({ isSelf, name }) => (isSelf ? [] : name)))}
-          </select>
-        </Field>
+        <SelectField label={t('organisation')} name="member">
+          {optionsOf(view.members.flatMap(({ isSelf, name }) => (isSelf ? [] : name)))}
+        </SelectField>
         <RoleField
           name="role"
           label={t('role')}
@@ -318,11 +317,9 @@ function RoleField(props: {
   const t = useText()
   const { name, label, order, first } = props
   return (
-    <Field label={label}>
-      <select name={name}>
-        {optionsOf([...new Set([first ?? [], order].flat())], (role) => t(roleName(partOf(role))))}
-      </select>
-    </Field>
+    <SelectField label={label} name={name}>
+      {optionsOf([...new Set([first ?? [], order].flat())], (role) => t(roleName(partOf(role))))}
+    </SelectField>
   )
 }
 

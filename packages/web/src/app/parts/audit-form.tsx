@@ -9,7 +9,8 @@ import { auditOf } from '../state/index-pages.ts'
 import { useText } from '../state/language.ts'
 import { organisationsOf } from '../state/names.ts'
 import { useAnswer } from '../state/use-answer.ts'
-import { Form, optionsOf } from './form.tsx'
+import { Button } from './buttons.tsx'
+import { Form, optionsFrom, SelectField } from './form.tsx'
 import { Field } from './layout.tsx'
 
 /** The conditions as they are typed, by name. */
@@ -66,9 +67,7 @@ export function AuditForm(props: {
       {input('until', t('periodTo'), { type: 'date' })}
       {input('untilTime', t('periodToTime'), { type: 'time' })}
       <OwnFields {...{ kind, fields, controls }} />
-      <button type="submit" class="main">
-        {t('find')}
-      </button>
+      <Button text={t('find')} class="main" />
     </Form>
   )
 }
@@ -151,15 +150,14 @@ function controlsOf(
       const texts = new Map(choices)
       if (!texts.has(value)) texts.set(value, value)
       return (
-        <Field label={label}>
-          <select
-            name={name}
-            value={value}
-            onChange={({ currentTarget }) => set(name, currentTarget.value, clears)}
-          >
-            {optionsOf([...texts.keys()], (one) => texts.get(one) ?? one)}
-          </select>
-        </Field>
+        <SelectField
+          label={label}
+          name={name}
+          value={value}
+          onChange={({ currentTarget }) => set(name, currentTarget.value, clears)}
+        >
+          {optionsFrom(texts)}
+        </SelectField>
       )
     },
     input: (

@@ -8,6 +8,7 @@ import { useSession } from '../state/session.ts'
 import { useReader } from '../state/signer.tsx'
 import { useUnlock } from '../state/unlock.tsx'
 import { useAnswer } from '../state/use-answer.ts'
+import { Button } from './buttons.tsx'
 import { TransferList } from './chain-lists.tsx'
 import { Form, type FormValues, InputField } from './form.tsx'
 import { Loading, Panel } from './layout.tsx'
@@ -28,13 +29,11 @@ export function UnlockBar() {
   return (
     <p class={`notice with-button ${key === undefined ? '' : 'good'}`}>
       <span>{t(text)}</span>
-      <button
-        type="button"
+      <Button
+        text={t(button)}
         class={key === undefined ? 'main' : undefined}
         onClick={() => setKey(key === undefined ? 'service' : undefined)}
-      >
-        {t(button)}
-      </button>
+      />
     </p>
   )
 }
@@ -81,7 +80,7 @@ export function AuditorKey() {
       <Form class="row" onSend={load}>
         <InputField label={t('hiddenKey')} name="key" type="file" required />
         <FilePasswordField />
-        <button type="submit">{t('auditorKeyLoad')}</button>
+        <Button text={t('auditorKeyLoad')} />
       </Form>
       <Loading error={error} isQuiet />
     </>

@@ -5,8 +5,7 @@
 import { useState } from 'preact/hooks'
 import { useText } from '../state/language.ts'
 import { isText, readStored, store } from '../state/storage.ts'
-import { optionsOf } from './form.tsx'
-import { Field } from './layout.tsx'
+import { optionsOf, SelectField } from './form.tsx'
 
 const ENCODINGS = ['utf-8', 'gbk', 'big5', 'euc-kr', 'shift_jis', 'windows-1252'] as const
 
@@ -25,14 +24,13 @@ export function EncodingMenu() {
     store('encoding', label)
   }
   return (
-    <Field label={t('encoding')}>
-      <select
-        name="encoding"
-        value={encoding}
-        onInput={({ currentTarget }) => choose(currentTarget.value)}
-      >
-        {optionsOf(ENCODINGS, (one) => t(`encoding_${one}`))}
-      </select>
-    </Field>
+    <SelectField
+      label={t('encoding')}
+      name="encoding"
+      value={encoding}
+      onInput={({ currentTarget }) => choose(currentTarget.value)}
+    >
+      {optionsOf(ENCODINGS, (one) => t(`encoding_${one}`))}
+    </SelectField>
   )
 }

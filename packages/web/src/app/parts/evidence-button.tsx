@@ -6,7 +6,7 @@ import { useChain } from '../state/chain.ts'
 import { useContract } from '../state/contracts.ts'
 import { download } from '../state/download.ts'
 import { useText } from '../state/language.ts'
-import { TaskButton } from './form.tsx'
+import { TaskButton } from './buttons.tsx'
 import { Panel } from './layout.tsx'
 
 /** A request has at most 64 KiB. Without its ABI, a call is shown as bytes. */

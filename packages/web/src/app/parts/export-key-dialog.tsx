@@ -3,7 +3,8 @@ import { download } from '../state/download.ts'
 import { openKey, type StoredKey } from '../state/keys.ts'
 import { useText } from '../state/language.ts'
 import { CloseButton, Dialog } from './business/dialog.tsx'
-import { Form, type FormValues, TaskButton } from './form.tsx'
+import { TaskButton } from './buttons.tsx'
+import { Form, type FormValues, SelectField } from './form.tsx'
 import { Field } from './layout.tsx'
 
 /** Saves a key as a file that is encrypted with its passphrase. */
@@ -30,12 +31,10 @@ export function ExportKeyDialog({
   return (
     <Dialog isPlain title={t('exportKeyOf', { name: stored.name })} onClose={onClose}>
       <Form class="stack" onSend={save}>
-        <Field label={t('keyFormat')}>
-          <select name="format">
-            <option value="pem">{t('keyAsPem')}</option>
-            <option value="p12">{t('keyAsP12')}</option>
-          </select>
-        </Field>
+        <SelectField label={t('keyFormat')} name="format">
+          <option value="pem">{t('keyAsPem')}</option>
+          <option value="p12">{t('keyAsP12')}</option>
+        </SelectField>
         <Field label={t('passphrase')}>
           <input type="password" name="passphrase" autoComplete="off" required autoFocus />
         </Field>

@@ -54,12 +54,10 @@ function valuesOf(form: HTMLFormElement): FormValues {
   }
 }
 
+type Labels = { readonly label: string; readonly hint?: string | undefined }
+
 /** An input with its label. The browser suggests no earlier texts for it, unless `autoComplete` asks for them. */
-export function InputField({
-  label,
-  hint,
-  ...input
-}: InputHTMLAttributes & { readonly label: string; readonly hint?: string | undefined }) {
+export function InputField({ label, hint, ...input }: InputHTMLAttributes & Labels) {
   return (
     <Field label={label} hint={hint}>
       <input autoComplete={input.type === undefined ? 'off' : undefined} {...input} />
@@ -67,72 +65,42 @@ export function InputField({
   )
 }
 
-/** A checkbox with its text. */
+/** A menu with its label. */
+export function SelectField({ label, hint, ...select }: ComponentProps<'select'> & Labels) {
+  return (
+    <Field label={label} hint={hint}>
+      <select {...select} />
+    </Field>
+  )
+}
+
+/** A checkbox with its text. `isTick` is for one that stands alone, and not in a group of choices. */
 export function Checkbox({
   text,
+  isTick,
   ...input
-}: Omit<InputHTMLAttributes, 'type' | 'role'> & { readonly text: ComponentChildren }) {
+}: Omit<InputHTMLAttributes, 'type' | 'role'> & {
+  readonly text: ComponentChildren
+  readonly isTick?: boolean
+}) {
   return (
-    <label>
+    <label class={isTick ? 'tick' : undefined}>
       <input type="checkbox" {...input} />
       <span>{text}</span>
     </label>
   )
 }
 
-/** The options of a menu. */
-export function optionsOf<T extends string | number>(
-  values: readonly T[],
-  textOf: (value: T) => string = String,
-) {
-  return values.map((value) => (
+/** The options of a menu, from their values and texts. */
+export const optionsFrom = (choices: Iterable<readonly [value: string | number, text: string]>) =>
+  Array.from(choices, ([value, text]) => (
     <option key={value} value={value}>
-      {textOf(value)}
+      {text}
     </option>
   ))
-}
 
-/** Starts a task, and is disabled while that runs. Without `onClick`, it sends its form. */
-export function TaskButton(props: {
-  readonly task: { readonly isBusy?: boolean }
-  readonly text: string
-  readonly class?: 'main' | 'small' | 'danger'
-  readonly onClick?: () => unknown
-}) {
-  const { task, text, onClick } = props
-  return (
-    <button
-      type={onClick ? 'button' : 'submit'}
-      class={props.class}
-      disabled={task.isBusy}
-      onClick={onClick}
-    >
-      {text}
-    </button>
-  )
-}
-
-/** A button in a row of a table. Screen readers get its text with the name of the row, or else its `label`. */
-export function RowButton(props: {
-  readonly text: string
-  readonly name?: string
-  readonly label?: string
-  /** The user must first agree to this. */
-  readonly question?: string
-  readonly isDanger?: boolean
-  readonly disabled?: boolean
-  readonly onClick: () => unknown
-}) {
-  const { text, name, label = `${text} ${name}`, question, isDanger, disabled, onClick } = props
-  return (
-    <button
-      type="button"
-      class={isDanger ? 'small danger' : 'small'}
-      aria-label={label}
-      disabled={disabled}
-      onClick={() => (question === undefined || confirm(question)) && onClick()}
-    >
-      {text}
-    </button>
-  )
-}
+/** The options of a menu. */
+export const optionsOf = <T extends string | number>(
+  values: readonly T[],
+  textOf: (value: T) => string = String,
+) => optionsFrom(values.map((value) => [value, textOf(value)]))

@@ -1,4 +1,5 @@
 import { equalBytes, isBcosError } from '@bcos-ts/common'
+import { csvHead, csvLine } from '@bcos-ts/common/internal'
 import type { HiddenBacking, HiddenEvent } from '@bcos-ts/privacy/internal'
 import { selectorOf } from '@bcos-ts/protocol/abi'
 import { HiddenSignature } from '@bcos-ts/protocol/internal/hidden'
@@ -13,11 +14,11 @@ import {
   readHidden,
 } from '../hidden/read-hidden.ts'
 import { useChain } from '../state/chain.ts'
-import { csvHead, csvLine } from '../state/csv.ts'
 import { download } from '../state/download.ts'
 import { useText } from '../state/language.ts'
 import { useReader } from '../state/signer.tsx'
 import { useUnlock } from '../state/unlock.tsx'
+import { Button } from './buttons.tsx'
 import { Amount } from './chain-lists.tsx'
 import { Form, type FormValues, InputField } from './form.tsx'
 import { Badge, Field, Loading, Panel } from './layout.tsx'
@@ -157,9 +158,7 @@ function HiddenReader(props: {
             <input name="key" type="file" required={loaded === undefined} />
           </Field>
           <FilePasswordField />
-          <button type="submit" class="main" disabled={reads !== undefined}>
-            {t('hiddenRead')}
-          </button>
+          <Button text={t('hiddenRead')} class="main" disabled={reads !== undefined} />
         </div>
       </Form>
       {reads !== undefined && <p class="empty">{t('hiddenReading', { n: reads })}</p>}
@@ -256,9 +255,7 @@ export function Records({
       )}
       {pager}
       {records.length > 0 && (
-        <button type="button" onClick={() => void saveCsv(client, records).catch(setError)}>
-          {t('exportCsv')}
-        </button>
+        <Button text={t('exportCsv')} onClick={() => saveCsv(client, records).catch(setError)} />
       )}
       <Loading error={error} isQuiet />
     </>

@@ -21,7 +21,8 @@ import { useMayWrite } from '../state/rights.tsx'
 import { useReader } from '../state/signer.tsx'
 import { useAnswer } from '../state/use-answer.ts'
 import { AuditorNotice } from './business/cause.tsx'
-import { Form, type FormValues, optionsOf } from './form.tsx'
+import { Button } from './buttons.tsx'
+import { Form, type FormValues, optionsOf, SelectField } from './form.tsx'
 import { Backing, HiddenAmount, Records } from './hidden-payments.tsx'
 import { Badge, Facts, Field, Panel } from './layout.tsx'
 import { FilePasswordField } from './password-fields.tsx'
@@ -84,19 +85,17 @@ export function HiddenWalletPanel() {
   return (
     <Panel
       title={t('wallet')}
-      actions={
-        <button type="button" onClick={() => void keyTask.run(saveNewKey)}>
-          {t('walletNewKey')}
-        </button>
-      }
+      actions={<Button text={t('walletNewKey')} onClick={() => keyTask.run(saveNewKey)} />}
     >
       <Form class="stack" aria-label={t('wallet')} onSend={send}>
         <div class="row">
-          <Field label={t('action')}>
-            <select value={act} onChange={(event) => onChoose(event.currentTarget.value)}>
-              {optionsOf(acts, (one) => t(`${one}Act`))}
-            </select>
-          </Field>
+          <SelectField
+            label={t('action')}
+            value={act}
+            onChange={(event) => onChoose(event.currentTarget.value)}
+          >
+            {optionsOf(acts, (one) => t(`${one}Act`))}
+          </SelectField>
           <Field label={t('walletAsset')}>
             <input name="asset" required={act !== 'showKey'} spellcheck={false} />
           </Field>
@@ -151,9 +150,7 @@ function ActFields({ act, isBusy }: { readonly act: Act; readonly isBusy: boolea
             )}
           </Field>
         ))}
-        <button type="submit" class="main" disabled={isBusy}>
-          {t(`${act}Act`)}
-        </button>
+        <Button text={t(`${act}Act`)} class="main" disabled={isBusy} />
       </div>
     </>
   )

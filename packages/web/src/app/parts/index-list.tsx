@@ -24,7 +24,7 @@ import { type IndexPages, type Query, useIndexPages } from '../state/index-pages
 import { useText } from '../state/language.ts'
 import { ownersOf } from '../state/names.ts'
 import { useRepeatedAnswer } from '../state/use-answer.ts'
-import { TaskButton } from './form.tsx'
+import { TaskButton } from './buttons.tsx'
 import { GapNotices } from './gap-notices.tsx'
 import { Loading, Panel } from './layout.tsx'
 import { type ItemColumn, ItemTable, Pager } from './table.tsx'

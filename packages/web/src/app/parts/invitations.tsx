@@ -5,8 +5,9 @@ import { OutcomeText, type Task } from '../state/action.tsx'
 import { type TextName, useFormats, useText } from '../state/language.ts'
 import { OnlyFor } from '../state/role.tsx'
 import { type AlliancePartProps, OnlyForVoters, useDecisions } from './alliance-part.tsx'
-import { Form, type FormValues, InputField, optionsOf, RowButton, TaskButton } from './form.tsx'
-import { Field, Panel } from './layout.tsx'
+import { Button, RowButton, TaskButton } from './buttons.tsx'
+import { Form, type FormValues, InputField, optionsOf, SelectField } from './form.tsx'
+import { Panel } from './layout.tsx'
 import { QrCode } from './qr-code.tsx'
 import { Copyable } from './references.tsx'
 import { ItemTable } from './table.tsx'
@@ -100,16 +101,14 @@ function InvitationForm(
   return (
     <Form class="row" onSend={onSend}>
       <InputField label={t('organisation')} name="name" required />
-      <Field label={t('role')}>
-        <select name="role">
-          <option value="member">{t('inviteBank')}</option>
-          {hasKinds ? (
-            optionsOf([...STANDINGS.keys()], t)
-          ) : (
-            <option value="observer">{t('onlyObserves')}</option>
-          )}
-        </select>
-      </Field>
+      <SelectField label={t('role')} name="role">
+        <option value="member">{t('inviteBank')}</option>
+        {hasKinds ? (
+          optionsOf([...STANDINGS.keys()], t)
+        ) : (
+          <option value="observer">{t('onlyObserves')}</option>
+        )}
+      </SelectField>
       <InputField
         label={t('validHours')}
         name="hours"
@@ -137,11 +136,7 @@ export function InvitationText(props: {
       <p>{t('sendInvitation', { name })}</p>
       <Copyable text={`bcos-ts alliance join ${text}`} />
       <QrCode text={text} label={t('qrCode')} />
-      {onClose && (
-        <button type="button" onClick={onClose}>
-          {t('close')}
-        </button>
-      )}
+      {onClose && <Button text={t('close')} onClick={onClose} />}
     </section>
   )
 }

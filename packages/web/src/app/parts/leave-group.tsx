@@ -5,6 +5,7 @@ import type { Task } from '../state/action.tsx'
 import { useChain } from '../state/chain.ts'
 import { auditOf } from '../state/index-pages.ts'
 import { useText } from '../state/language.ts'
+import { Button } from './buttons.tsx'
 import { shortText } from './references.tsx'
 
 const LISTED = 5
@@ -40,14 +41,7 @@ export function LeaveButton(props: {
   }
   return (
     <div class="row">
-      <button
-        type="button"
-        class="danger"
-        disabled={isAsking || task.isBusy}
-        onClick={() => void leave()}
-      >
-        {t('leave')}
-      </button>
+      <Button text={t('leave')} class="danger" disabled={isAsking || task.isBusy} onClick={leave} />
     </div>
   )
 }

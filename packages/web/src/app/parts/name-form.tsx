@@ -3,7 +3,8 @@ import { OutcomeText, useTask } from '../state/action.tsx'
 import { useChain } from '../state/chain.ts'
 import { useText } from '../state/language.ts'
 import { OnlyFor } from '../state/role.tsx'
-import { Form, type FormValues, TaskButton } from './form.tsx'
+import { TaskButton } from './buttons.tsx'
+import { Form, type FormValues } from './form.tsx'
 import { Field } from './layout.tsx'
 
 /** Gives an account, a node or a group a name for all users of this console. `undefined` leaves out a field. */

@@ -7,6 +7,7 @@ import { backUpKey } from '../state/key-backup.ts'
 import { sealKey, storeKey } from '../state/keys.ts'
 import { useText } from '../state/language.ts'
 import { useSigner } from '../state/signer.tsx'
+import { Button } from './buttons.tsx'
 import { Form, type FormValues, InputField } from './form.tsx'
 import { Field } from './layout.tsx'
 import { FilePasswordField, PasswordFields } from './password-fields.tsx'
@@ -58,9 +59,7 @@ export function NewKeyForm() {
       <p role="alert" class="bad">
         {problem}
       </p>
-      <button type="submit" class="main">
-        {t('create')}
-      </button>
+      <Button text={t('create')} class="main" />
     </Form>
   )
 }

@@ -13,8 +13,9 @@ import { rightOf } from '../state/rights.tsx'
 import { useHasRole } from '../state/role.tsx'
 import { useReader } from '../state/signer.tsx'
 import { useAnswer } from '../state/use-answer.ts'
-import { Form, InputField, optionsOf, RowButton, TaskButton } from './form.tsx'
-import { Field, Loading, Panel } from './layout.tsx'
+import { RowButton, TaskButton } from './buttons.tsx'
+import { Form, InputField, optionsOf, SelectField } from './form.tsx'
+import { Loading, Panel } from './layout.tsx'
 import { AddressLink } from './references.tsx'
 import { ItemTable } from './table.tsx'
 
@@ -94,14 +95,13 @@ export function PermissionsPanel({ isClosed }: { readonly isClosed: boolean }) {
   return (
     <Panel title={t('permissions')}>
       <div class="row">
-        <Field label={t('role')}>
-          <select
-            value={role.title}
-            onChange={({ currentTarget }) => setSelected(currentTarget.value)}
-          >
-            {optionsOf(titles, t)}
-          </select>
-        </Field>
+        <SelectField
+          label={t('role')}
+          value={role.title}
+          onChange={({ currentTarget }) => setSelected(currentTarget.value)}
+        >
+          {optionsOf(titles, t)}
+        </SelectField>
       </div>
       {members.value === undefined ? (
         <Loading error={members.error} />

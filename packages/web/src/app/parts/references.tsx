@@ -10,6 +10,7 @@ import { useContract } from '../state/contracts.ts'
 import { useFormats, useText } from '../state/language.ts'
 import { accountName, displayNameOf } from '../state/names.ts'
 import { linkTo } from '../state/route.ts'
+import { Button } from './buttons.tsx'
 
 const HEAD = 10
 const TAIL = 6
@@ -144,11 +145,7 @@ export function CopyButton(props: {
   const [isCopied, setCopied] = useState(false)
   if (!isSecureContext) return null
   const copy = () => navigator.clipboard.writeText(props.textOf()).then(() => setCopied(true))
-  return (
-    <button type="button" class={props.class} onClick={() => void copy()}>
-      {isCopied ? t('copied') : props.label}
-    </button>
-  )
+  return <Button text={isCopied ? t('copied') : props.label} class={props.class} onClick={copy} />
 }
 
 /** A text that can be copied completely. */

@@ -16,7 +16,8 @@ import {
 import type { TableSource } from '../state/table-rows.ts'
 import { useAnswer } from '../state/use-answer.ts'
 import { CloseButton, Dialog } from './business/dialog.tsx'
-import { Form, type FormValues, TaskButton } from './form.tsx'
+import { TaskButton } from './buttons.tsx'
+import { Form, type FormValues } from './form.tsx'
 import { Field, Loading } from './layout.tsx'
 
 const LINES_MAX = 8

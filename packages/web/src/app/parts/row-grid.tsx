@@ -3,8 +3,8 @@ import { useState } from 'preact/hooks'
 import { type TextName, useText } from '../state/language.ts'
 import { looksEqual, type ShownRow } from '../state/row-change.ts'
 import { compareValues, OPERATIONS, type RowFilter } from '../state/table-rows.ts'
-import { Form, type FormValues, InputField, optionsOf, RowButton } from './form.tsx'
-import { Field } from './layout.tsx'
+import { Button, RowButton } from './buttons.tsx'
+import { Form, type FormValues, InputField, optionsOf, SelectField } from './form.tsx'
 
 const OPERATION_TEXTS: Readonly<Record<RowFilter['operation'], TextName>> = {
   eq: 'isEqual',
@@ -37,14 +37,14 @@ export function FilterForm({
       onSend={submit}
       onReset={() => onFilter(undefined)}
     >
-      <Field label={t('column')}>
-        <select name="column">{optionsOf(columns)}</select>
-      </Field>
-      <Field label={t('condition')}>
-        <select name="operation">{optionsOf(OPERATIONS, (one) => t(OPERATION_TEXTS[one]))}</select>
-      </Field>
+      <SelectField label={t('column')} name="column">
+        {optionsOf(columns)}
+      </SelectField>
+      <SelectField label={t('condition')} name="operation">
+        {optionsOf(OPERATIONS, (one) => t(OPERATION_TEXTS[one]))}
+      </SelectField>
       <InputField label={t('value')} name="value" spellcheck={false} />
-      <button type="submit">{t('filter')}</button>
+      <Button text={t('filter')} />
       <button type="reset">{t('showAll')}</button>
     </Form>
   )

@@ -5,8 +5,8 @@
 import type { ComponentChildren } from 'preact'
 import type { WebRole } from '../../server/roles.ts'
 import { type Translate, useText } from '../state/language.ts'
-import { Form, type FormValues, InputField, optionsOf, TaskButton } from './form.tsx'
-import { Field } from './layout.tsx'
+import { Button, TaskButton } from './buttons.tsx'
+import { Form, type FormValues, InputField, optionsOf, SelectField } from './form.tsx'
 
 /** Adds or changes an entry. */
 export function SettingForm(props: {
@@ -23,9 +23,7 @@ export function SettingForm(props: {
       {props.children}
       <div class="row">
         <TaskButton task={props} text={t('save')} class="main" />
-        <button type="button" onClick={props.onCancel}>
-          {t('cancel')}
-        </button>
+        <Button text={t('cancel')} onClick={props.onCancel} />
       </div>
     </Form>
   )
@@ -40,9 +38,9 @@ export function NewLoginFields(props: {
   return (
     <>
       <InputField label={props.label} name="name" required maxLength={64} />
-      <Field label={t('role')}>
-        <select name="role">{roleOptions(t, props.roles)}</select>
-      </Field>
+      <SelectField label={t('role')} name="role">
+        {roleOptions(t, props.roles)}
+      </SelectField>
     </>
   )
 }

@@ -5,7 +5,8 @@ import { type TextName, useText } from '../state/language.ts'
 import { accountName } from '../state/names.ts'
 import { useSigner } from '../state/signer.tsx'
 import { CloseButton, Dialog } from './business/dialog.tsx'
-import { Form, type FormValues } from './form.tsx'
+import { Button } from './buttons.tsx'
+import { Form, type FormValues, SelectField } from './form.tsx'
 import { Field } from './layout.tsx'
 import { NewKeyForm } from './new-key-form.tsx'
 import { PageLink } from './references.tsx'
@@ -43,15 +44,13 @@ function OpenKeyForm() {
   }
   return (
     <Form class="stack" onSend={open}>
-      <Field label={t('account')}>
-        <select name="address">
-          {keys.map(({ address, name }) => (
-            <option key={address} value={address}>
-              {name} ({accountName(chain, `0x${address}`) ?? `0x${address.slice(0, 8)}…`})
-            </option>
-          ))}
-        </select>
-      </Field>
+      <SelectField label={t('account')} name="address">
+        {keys.map(({ address, name }) => (
+          <option key={address} value={address}>
+            {name} ({accountName(chain, `0x${address}`) ?? `0x${address.slice(0, 8)}…`})
+          </option>
+        ))}
+      </SelectField>
       <Field label={t('passphrase')}>
         <input type="password" name="passphrase" autoComplete="off" required autoFocus />
       </Field>
@@ -61,9 +60,7 @@ function OpenKeyForm() {
       <p>
         <PageLink to="accounts" text={t('manageKeys')} />
       </p>
-      <button type="submit" class="main">
-        {t('open')}
-      </button>
+      <Button text={t('open')} class="main" />
     </Form>
   )
 }

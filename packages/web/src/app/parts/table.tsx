@@ -1,6 +1,7 @@
 import type { ComponentChildren } from 'preact'
 import { useState } from 'preact/hooks'
 import { useText } from '../state/language.ts'
+import { Button } from './buttons.tsx'
 
 export interface Column {
   readonly title: string
@@ -98,7 +99,7 @@ export function Pager(props: {
   readonly hasPrevious: boolean
   readonly hasNext: boolean
   readonly onMove: (step: -1 | 1) => void
-  readonly onEnd?: (end: 'first' | 'last') => void
+  readonly onEnd?: ((end: 'first' | 'last') => void) | undefined
   readonly text: string
 }) {
   const t = useText()
@@ -106,14 +107,12 @@ export function Pager(props: {
   if (!hasPrevious && !hasNext) return null
   const end = (name: 'first' | 'last', isPossible: boolean) =>
     onEnd !== undefined && (
-      <button
-        type="button"
+      <Button
+        text={name === 'first' ? '⇤' : '⇥'}
         disabled={!isPossible}
         aria-label={name === 'first' ? t('firstPage') : t('lastPage')}
         onClick={() => onEnd(name)}
-      >
-        {name === 'first' ? '⇤' : '⇥'}
-      </button>
+      />
     )
   return (
     <nav class="pager" aria-label={label}>
@@ -130,10 +129,12 @@ export function Pager(props: {
   )
 }
 
-/** Shows a list that is in memory a page at a time. `first` is the position of the first shown item. */
-export function usePages<T>(label: string, items: readonly T[], size: number) {
+/** Shows a list that is in memory a page at a time. `first` is the position of the first shown item. The list may shrink. */
+export function usePages<T>(label: string, items: readonly T[], size: number, hasEnds = false) {
   const t = useText()
-  const [first, setFirst] = useState(0)
+  const [wanted, setFirst] = useState(0)
+  const last = Math.max(0, Math.floor((items.length - 1) / size) * size)
+  const first = Math.min(wanted, last)
   const to = Math.min(first + size, items.length)
   const pager = (
     <Pager
@@ -141,6 +142,7 @@ export function usePages<T>(label: string, items: readonly T[], size: number) {
       hasPrevious={first > 0}
       hasNext={to < items.length}
       onMove={(step) => setFirst(first + step * size)}
+      onEnd={hasEnds ? (end) => setFirst(end === 'first' ? 0 : last) : undefined}
       text={t('range', { from: first + 1, to, all: items.length })}
     />
   )

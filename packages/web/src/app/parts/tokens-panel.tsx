@@ -4,7 +4,8 @@ import { callServer } from '../net/server.ts'
 import { TaskOutcome, useTask } from '../state/action.tsx'
 import { useText } from '../state/language.ts'
 import { useAnswer } from '../state/use-answer.ts'
-import { type FormValues, InputField, RowButton } from './form.tsx'
+import { Button, RowButton } from './buttons.tsx'
+import { type FormValues, InputField } from './form.tsx'
 import { Loading, Panel } from './layout.tsx'
 import { NewLoginFields, SettingForm } from './settings-parts.tsx'
 import { ItemTable } from './table.tsx'
@@ -56,9 +57,7 @@ export function TokensPanel({ onChange }: { readonly onChange: () => void }) {
           <NewLoginFields label={t('apiTokenName')} roles={ROLES} />
         </SettingForm>
       ) : (
-        <button type="button" onClick={() => setAdding(true)}>
-          {t('addApiToken')}
-        </button>
+        <Button text={t('addApiToken')} onClick={() => setAdding(true)} />
       )}
       <TaskOutcome task={task} />
     </Panel>

@@ -5,7 +5,8 @@ import { TaskOutcome, useTask } from '../state/action.tsx'
 import { useText } from '../state/language.ts'
 import { useSession } from '../state/session.ts'
 import { useAnswer } from '../state/use-answer.ts'
-import { type FormValues, RowButton } from './form.tsx'
+import { Button, RowButton } from './buttons.tsx'
+import { type FormValues } from './form.tsx'
 import { Loading, Panel } from './layout.tsx'
 import { PasswordFields } from './password-fields.tsx'
 import { NewLoginFields, roleOptions, SettingForm } from './settings-parts.tsx'
@@ -43,9 +44,7 @@ export function UsersPanel({ onChange }: { readonly onChange: () => void }) {
         <UserTable users={users.value ?? []} change={change} onPassword={setEdited} />
       )}
       {hasPasswords && edited === undefined && (
-        <button type="button" onClick={() => setEdited('')}>
-          {t('addUser')}
-        </button>
+        <Button text={t('addUser')} onClick={() => setEdited('')} />
       )}
       {edited !== undefined && (
         <SettingForm

@@ -8,6 +8,7 @@ import { useState } from 'preact/hooks'
 import { objectNumber } from '../state/contracts.ts'
 import type { Decoded } from '../state/decoding.ts'
 import { useText } from '../state/language.ts'
+import { Button } from './buttons.tsx'
 import { AddressLink } from './references.tsx'
 
 const TEXT_MAX = 600
@@ -21,11 +22,7 @@ export function LongText({ text }: { readonly text: string }) {
   return (
     <>
       <bdi class="code long as-written">{isCut ? `${text.slice(0, TEXT_MAX)}… ` : text}</bdi>
-      {isCut && (
-        <button type="button" class="small" onClick={() => setWhole(true)}>
-          {t('showAll')}
-        </button>
-      )}
+      {isCut && <Button text={t('showAll')} class="small" onClick={() => setWhole(true)} />}
     </>
   )
 }
@@ -69,9 +66,7 @@ function Value({ parameter = { name: '', type: '' }, value }: ValueProps) {
     <>
       [<InlineValues parameters={shown.map(() => element)} values={shown} />
       {shown.length < value.length && (
-        <button type="button" class="small" onClick={() => setWhole(true)}>
-          {t('showAll')}
-        </button>
+        <Button text={t('showAll')} class="small" onClick={() => setWhole(true)} />
       )}
       ]
     </>

@@ -1,5 +1,6 @@
 import type { ComponentChildren } from 'preact'
 import { useContext, useEffect, useRef, useState } from 'preact/hooks'
+import { Button } from '../parts/buttons.tsx'
 import { optionsOf } from '../parts/form.tsx'
 import { useChain } from '../state/chain.ts'
 import { isStopped } from '../state/group-state.ts'
@@ -48,30 +49,23 @@ export function Header(props: {
       <Height isNodeDown={props.isNodeDown} />
       <div class="tools">
         {account !== undefined && (
-          <button type="button" onClick={lock} title={`0x${account.address}`}>
-            {t('lock')}
-          </button>
+          <Button text={t('lock')} onClick={lock} title={`0x${account.address}`} />
         )}
-        <button
-          type="button"
+        <Button
+          text={language === 'zh' ? 'English' : '中文'}
           lang={language === 'zh' ? 'en' : 'zh-CN'}
           onClick={() => onLanguage(language === 'zh' ? 'en' : 'zh')}
-        >
-          {language === 'zh' ? 'English' : '中文'}
-        </button>
+        />
         <UserMenu>
-          <button type="button" aria-pressed={!isLive} onClick={() => setLive(!isLive)}>
-            {t('pause')}
-          </button>
+          <Button text={t('pause')} aria-pressed={!isLive} onClick={() => setLive(!isLive)} />
           <ThemeButton />
           {hasOwnPassword && (
-            <button type="button" onClick={() => (location.hash = linkTo(groupId, 'password'))}>
-              {t('changePassword')}
-            </button>
+            <Button
+              text={t('changePassword')}
+              onClick={() => (location.hash = linkTo(groupId, 'password'))}
+            />
           )}
-          <button type="button" onClick={onLogout}>
-            {t('logout')}
-          </button>
+          <Button text={t('logout')} onClick={onLogout} />
         </UserMenu>
       </div>
     </header>
@@ -153,9 +147,5 @@ function ThemeButton() {
     store('theme', next)
     setTheme(next)
   }
-  return (
-    <button type="button" onClick={change}>
-      {isDark ? t('light') : t('dark')}
-    </button>
-  )
+  return <Button text={isDark ? t('light') : t('dark')} onClick={change} />
 }

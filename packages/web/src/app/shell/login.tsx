@@ -1,6 +1,7 @@
 import { useEffect, useState } from 'preact/hooks'
 import type { SessionAnswer } from '../../server/login.ts'
 import { askServer, memberOf } from '../net/server.ts'
+import { Button } from '../parts/buttons.tsx'
 import { Form, type FormValues, InputField } from '../parts/form.tsx'
 import { Field } from '../parts/layout.tsx'
 import { type TextName, useText } from '../state/language.ts'
@@ -53,9 +54,7 @@ export function LoginPage(props: {
       )}
       {oidcUrl !== undefined && (
         <div class="stack">
-          <button type="button" class="main" onClick={() => location.assign(oidcUrl)}>
-            {t('oidcLogin')}
-          </button>
+          <Button text={t('oidcLogin')} class="main" onClick={() => location.assign(oidcUrl)} />
         </div>
       )}
       {hasPasswords && (
@@ -64,9 +63,7 @@ export function LoginPage(props: {
           <Field label={t('password')}>
             <input name="password" type="password" autoComplete="current-password" required />
           </Field>
-          <button type="submit" class="main">
-            {t('login')}
-          </button>
+          <Button text={t('login')} class="main" />
         </Form>
       )}
       <p>{t('loginByLink')}</p>

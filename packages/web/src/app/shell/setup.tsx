@@ -3,7 +3,8 @@ import type { ComponentChildren } from 'preact'
 import { useEffect, useState } from 'preact/hooks'
 import type { SetupState } from '../../server/setup.ts'
 import { askServer, memberOf } from '../net/server.ts'
-import { Form, type FormValues, InputField } from '../parts/form.tsx'
+import { Button } from '../parts/buttons.tsx'
+import { Form, type FormValues, InputField, SelectField } from '../parts/form.tsx'
 import { InvitationText } from '../parts/invitations.tsx'
 import { Field, Loading } from '../parts/layout.tsx'
 import { useLanguage, useText } from '../state/language.ts'
@@ -69,13 +70,11 @@ function Invitations(props: {
         <InvitationText key={one.name} invitation={one} />
       ))}
       {props.invitations.length > 0 && <p>{t('afterInvitations')}</p>}
-      <button
-        type="button"
+      <Button
+        text={t('toConsole')}
         class="main"
-        onClick={() => void askServer('setup', { kind: 'done' }).then(props.onEnd)}
-      >
-        {t('toConsole')}
-      </button>
+        onClick={() => askServer('setup', { kind: 'done' }).then(props.onEnd)}
+      />
     </div>
   )
 }
@@ -114,12 +113,10 @@ function SetupForms({ start }: { readonly start: (request: object) => Promise<vo
         <Field label={t('regulatorName')} hint={t('regulatorHint')}>
           <input name="regulator" autoComplete="off" autoCapitalize="none" />
         </Field>
-        <Field label={t('cryptography')}>
-          <select name="suite">
-            <option value="standard">ECDSA, Keccak-256</option>
-            <option value="guomi">SM2, SM3, SM4</option>
-          </select>
-        </Field>
+        <SelectField label={t('cryptography')} name="suite">
+          <option value="standard">ECDSA, Keccak-256</option>
+          <option value="guomi">SM2, SM3, SM4</option>
+        </SelectField>
       </SetupForm>
       <SetupForm title={t('joinAlliance')} button={t('join')} onSend={join}>
         <Field label={t('invitation')}>
@@ -151,9 +148,7 @@ function SetupForm(props: {
           <input name="trustee" autoComplete="off" autoCapitalize="none" />
         </Field>
         <InputField label={t('ownAddress')} hint={t('ownAddressHint')} name="host" />
-        <button type="submit" class="main">
-          {button}
-        </button>
+        <Button text={button} class="main" />
       </Form>
     </section>
   )

@@ -1,5 +1,6 @@
 import type { ComponentChildren } from 'preact'
-import { useId, useLayoutEffect, useRef } from 'preact/hooks'
+import { useId, useLayoutEffect, useRef, useState } from 'preact/hooks'
+import { Button } from '../buttons.tsx'
 
 /** A modal dialog. Its heading gets the focus, so a key that is still pressed confirms nothing. */
 export function Dialog(props: {
@@ -40,8 +41,30 @@ export function Dialog(props: {
 /** Closes the dialog in which it stands. The browser then gives the focus back. */
 export function CloseButton({ text }: { readonly text: string }) {
   return (
-    <button type="button" onClick={({ currentTarget }) => currentTarget.closest('dialog')?.close()}>
-      {text}
-    </button>
+    <Button text={text} onClick={({ currentTarget }) => currentTarget.closest('dialog')?.close()} />
+  )
+}
+
+export interface DialogButtonProps {
+  readonly text: string
+  /** That of the dialog. Default: the text of the button. */
+  readonly title?: string
+  readonly class?: string
+}
+
+export function DialogButton(
+  props: DialogButtonProps & { readonly children: (close: () => void) => ComponentChildren },
+) {
+  const [isOpen, setOpen] = useState(false)
+  const close = (): void => setOpen(false)
+  return (
+    <>
+      <Button class={props.class} text={props.text} onClick={() => setOpen(true)} />
+      {isOpen && (
+        <Dialog title={props.title ?? props.text} onClose={close}>
+          {props.children(close)}
+        </Dialog>
+      )}
+    </>
   )
 }

@@ -1,6 +1,7 @@
-import { type ComponentChildren, createContext } from 'preact'
+import { createContext } from 'preact'
 import { useContext } from 'preact/hooks'
 import type { Draft } from '../../net/orders.ts'
+import { Button } from '../buttons.tsx'
 
 /** Shows the confirmation of a draft. */
 export const ConfirmContext = createContext<(draft: Draft) => void>(() => {})
@@ -8,16 +9,9 @@ export const ConfirmContext = createContext<(draft: Draft) => void>(() => {})
 export function DraftButton(props: {
   readonly draft: Draft
   readonly isMain?: boolean
-  readonly children: ComponentChildren
+  readonly text: string
 }) {
   const confirm = useContext(ConfirmContext)
-  return (
-    <button
-      type="button"
-      class={props.isMain === true ? 'main' : undefined}
-      onClick={() => confirm(props.draft)}
-    >
-      {props.children}
-    </button>
-  )
+  const { draft, isMain, text } = props
+  return <Button text={text} class={isMain ? 'main' : undefined} onClick={() => confirm(draft)} />
 }

@@ -9,10 +9,11 @@ import type { Draft } from '../../net/orders.ts'
 import type { Reads } from '../../net/service.ts'
 import { readAmount } from '../../state/amounts.ts'
 import { useService } from '../../state/service.ts'
-import { Form, type FormValues, InputField, optionsOf } from '../form.tsx'
-import { Field, Loading } from '../layout.tsx'
+import { Button } from '../buttons.tsx'
+import { Form, type FormValues, InputField, optionsFrom, SelectField } from '../form.tsx'
+import { Loading } from '../layout.tsx'
 import { Waiting } from './cause.tsx'
-import { CloseButton, Dialog } from './dialog.tsx'
+import { CloseButton, DialogButton, type DialogButtonProps } from './dialog.tsx'
 import { ConfirmContext } from './draft-button.tsx'
 import { assetText, useWords, type Words } from './words.ts'
 
@@ -53,9 +54,7 @@ export function DraftForm(props: {
       <Loading error={problem} isQuiet />
       <Waiting error={props.error} isQuiet />
       <div class="row">
-        <button type="submit" class="main">
-          {b('continue')}
-        </button>
+        <Button text={b('continue')} class="main" />
         {onDone !== undefined && <CloseButton text={b('cancel')} />}
       </div>
     </Form>
@@ -63,25 +62,14 @@ export function DraftForm(props: {
 }
 
 /** A button that opens a form in a dialog. */
-export function FormButton(props: {
-  readonly text: string
-  readonly title?: string
-  readonly class?: string
-  readonly form: ComponentChildren
-}) {
-  const [isOpen, setOpen] = useState(false)
-  const close = (): void => setOpen(false)
+export function FormButton({
+  form,
+  ...button
+}: DialogButtonProps & { readonly form: ComponentChildren }) {
   return (
-    <>
-      <button type="button" class={props.class} onClick={() => setOpen(true)}>
-        {props.text}
-      </button>
-      {isOpen && (
-        <Dialog title={props.title ?? props.text} onClose={close}>
-          <DoneContext.Provider value={close}>{props.form}</DoneContext.Provider>
-        </Dialog>
-      )}
-    </>
+    <DialogButton {...button}>
+      {(close) => <DoneContext.Provider value={close}>{form}</DoneContext.Provider>}
+    </DialogButton>
   )
 }
 
@@ -94,18 +82,15 @@ export function Choice(props: {
 }) {
   const { b } = useWords()
   const { label, name, choices = [] } = props
-  const texts = new Map(choices)
   return (
-    <Field label={label}>
-      <select name={name} required={props.isOptional !== true}>
-        {choices.length !== 1 && (
-          <option key="" value="">
-            {b(props.choices?.length === 0 ? 'noChoice' : 'choose')}
-          </option>
-        )}
-        {optionsOf([...texts.keys()], (value) => texts.get(value) ?? value)}
-      </select>
-    </Field>
+    <SelectField label={label} name={name} required={props.isOptional !== true}>
+      {choices.length !== 1 && (
+        <option key="" value="">
+          {b(props.choices?.length === 0 ? 'noChoice' : 'choose')}
+        </option>
+      )}
+      {optionsFrom(new Map(choices))}
+    </SelectField>
   )
 }
 

@@ -4,7 +4,7 @@
  */
 import type { Asset, Balance, Receivable, Terms } from '@bcos-ts/service/internal'
 import type { Draft } from '../../net/orders.ts'
-import { type FormValues, InputField, optionsOf } from '../form.tsx'
+import { type FormValues, InputField, optionsOf, SelectField } from '../form.tsx'
 import { Field } from '../layout.tsx'
 import {
   AmountField,
@@ -151,11 +151,9 @@ export function offerOf(
 export function ValidityField() {
   const { b } = useWords()
   return (
-    <Field label={b('validFor')}>
-      <select name="minutes">
-        {optionsOf(OFFER_MINUTES, (minutes) => durationText(b, minutes))}
-      </select>
-    </Field>
+    <SelectField label={b('validFor')} name="minutes">
+      {optionsOf(OFFER_MINUTES, (minutes) => durationText(b, minutes))}
+    </SelectField>
   )
 }
 

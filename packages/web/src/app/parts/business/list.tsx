@@ -7,8 +7,6 @@ import { CursorPager, type Cursors, useCursors } from '../table.tsx'
 import { Cause, Waiting } from './cause.tsx'
 import { useWords } from './words.ts'
 
-export { CursorPager }
-
 export function usePaging(limit: number) {
   const paging = useCursors()
   return { ...paging, query: { limit, cursor: paging.cursor } }

@@ -71,11 +71,9 @@ export function Decision(
       {[requestedBy, ...approvedBy].includes(user) ? (
         <Badge tone="warning">{b('waitsForOther')}</Badge>
       ) : (
-        <DraftButton isMain draft={draftOf(true)}>
-          {b('approveIt')}
-        </DraftButton>
+        <DraftButton text={b('approveIt')} isMain draft={draftOf(true)} />
       )}
-      <DraftButton draft={draftOf(false)}>{b('declineIt')}</DraftButton>
+      <DraftButton text={b('declineIt')} draft={draftOf(false)} />
     </>
   )
 }

@@ -19,6 +19,7 @@ import { KeptOrders } from '../../state/kept-orders.ts'
 import { useText } from '../../state/language.ts'
 import { ChangesContext } from '../../state/service.ts'
 import { useSession } from '../../state/session.ts'
+import { Button } from '../buttons.tsx'
 import { TransactionLink } from '../references.tsx'
 import { Cause } from './cause.tsx'
 import { CloseButton, Dialog } from './dialog.tsx'
@@ -50,9 +51,7 @@ export function Orders(props: {
           kept.all().map((one) => (
             <p key={one.key} class="notice warning with-button">
               <span>{words.b('orderUnsettled', { what: operationText(words, one) })}</span>
-              <button type="button" onClick={() => setOrder(one)}>
-                {words.b('orderCheck')}
-              </button>
+              <Button text={words.b('orderCheck')} onClick={() => setOrder(one)} />
             </p>
           ))}
         {props.children}
@@ -152,16 +151,10 @@ function OrderDialog(props: DialogProps) {
         {stage !== 'asking' && <OutcomeNotice stage={stage} kind={order.kind} />}
       </div>
       <div class="row">
-        {button !== undefined && (
-          <button type="button" class="main" onClick={send}>
-            {b(button)}
-          </button>
-        )}
+        {button !== undefined && <Button text={b(button)} class="main" onClick={send} />}
         {refusal !== undefined &&
           waysOn(order, refusal).map(({ text, draft, isMain }) => (
-            <DraftButton key={text} {...{ draft, isMain }}>
-              {b(text)}
-            </DraftButton>
+            <DraftButton text={b(text)} key={text} {...{ draft, isMain }} />
           ))}
         <CloseButton
           text={stage === 'asking' || stage === 'notArrived' ? b('cancel') : t('close')}

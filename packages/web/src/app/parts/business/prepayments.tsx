@@ -2,14 +2,16 @@
  * The prepayments that no invoice has claimed.
  * @module
  */
+import type { Operation } from '@bcos-ts/service/internal'
 import { useState } from 'preact/hooks'
 import { fetchService, postOf, serviceUrl } from '../../net/service.ts'
 import { useChain } from '../../state/chain.ts'
 import { useHasRight, useService } from '../../state/service.ts'
-import { Table } from '../table.tsx'
+import { Button } from '../buttons.tsx'
+import { CursorPager, ItemTable } from '../table.tsx'
 import { Waiting } from './cause.tsx'
-import { CloseButton, Dialog } from './dialog.tsx'
-import { CursorPager, usePaging, UserText } from './list.tsx'
+import { CloseButton, DialogButton } from './dialog.tsx'
+import { usePaging, UserText } from './list.tsx'
 import { useWords } from './words.ts'
 
 const LISTED = 20
@@ -24,27 +26,21 @@ export function Prepayments() {
   const { next } = value
   const items = value.items.filter(({ id }) => !cleared.includes(id))
   if (items.length === 0 && next === undefined && paging.cursors.length === 0) return null
-  const rows = items.map(({ id, terms }) => ({
-    key: id,
-    cells: [
-      <UserText key="number" text={terms.invoiceNumber} />,
-      party(terms.to),
-      money(terms),
-      mayPay && <ClearButton key="clear" id={id} onDone={() => setCleared([...cleared, id])} />,
-    ],
-  }))
+  const clearButton = ({ id }: Operation) =>
+    mayPay && <ClearButton id={id} onDone={() => setCleared([...cleared, id])} />
   return (
     <div>
       <h3>{b('prepayments')}</h3>
-      <Table
+      <ItemTable
         label={b('prepayments')}
+        items={items}
+        keyOf={({ id }) => id}
         columns={[
-          { title: b('invoiceNumber') },
-          { title: b('receiver') },
-          { title: b('amount'), kind: 'number' },
-          { title: b('clearPrepayment') },
+          [b('invoiceNumber'), ({ terms }) => <UserText text={terms.invoiceNumber} />],
+          [b('receiver'), ({ terms }) => party(terms.to)],
+          [b('amount'), ({ terms }) => money(terms), 'number'],
+          [b('clearPrepayment'), clearButton],
         ]}
-        rows={rows}
       />
       <CursorPager label={b('prepayments')} {...{ paging, next }} />
     </div>
@@ -54,7 +50,6 @@ export function Prepayments() {
 function ClearButton({ id, onDone }: { readonly id: string; readonly onDone: () => void }) {
   const { b } = useWords()
   const { groupId } = useChain()
-  const [isOpen, setOpen] = useState(false)
   const [error, setError] = useState<unknown>()
   const clear = () =>
     fetchService(serviceUrl(groupId, `prepayments/${id}/clearance`), postOf(null, id)).then(
@@ -62,22 +57,17 @@ function ClearButton({ id, onDone }: { readonly id: string; readonly onDone: () 
       setError,
     )
   return (
-    <>
-      <button type="button" onClick={() => setOpen(true)}>
-        {b('clearPrepayment')}
-      </button>
-      {isOpen && (
-        <Dialog title={b('clearPrepayment')} onClose={() => setOpen(false)}>
+    <DialogButton text={b('clearPrepayment')}>
+      {() => (
+        <>
           <p>{b('noteClear')}</p>
-          {error !== undefined && <Waiting error={error} />}
+          <Waiting error={error} isQuiet />
           <div class="row">
-            <button type="button" class="main" onClick={() => void clear()}>
-              {b('confirm')}
-            </button>
+            <Button text={b('confirm')} class="main" onClick={clear} />
             <CloseButton text={b('cancel')} />
           </div>
-        </Dialog>
+        </>
       )}
-    </>
+    </DialogButton>
   )
 }

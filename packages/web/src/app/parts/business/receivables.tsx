@@ -61,18 +61,18 @@ function Decision({ receivable, isReadable }: Props & { readonly isReadable: boo
     <>
       {isReadable && (
         <DraftButton
+          text={b('confirmDebt')}
           isMain
           draft={{ kind: 'confirmReceivable', path: 'confirmations', ...confirmation }}
-        >
-          {b('confirmDebt')}
-        </DraftButton>
+        />
       )}
       {amount !== undefined && (
         <FormButton text={b('payInParts')} form={<RepaymentForm receivable={receivable} />} />
       )}
-      <DraftButton draft={{ kind: 'rejectReceivable', path: 'rejections', body, terms }}>
-        {b('reject')}
-      </DraftButton>
+      <DraftButton
+        text={b('reject')}
+        draft={{ kind: 'rejectReceivable', path: 'rejections', body, terms }}
+      />
     </>
   )
 }
@@ -86,9 +86,10 @@ function OwnerActions({ receivable }: Props) {
       {receivable.hasTerms && (
         <FormButton text={b('shareTerms')} form={<ShareForm receivable={receivable} />} />
       )}
-      <DraftButton draft={{ kind: 'cancelReceivable', path: 'cancellations', body, terms }}>
-        {b('cancelInvoice')}
-      </DraftButton>
+      <DraftButton
+        text={b('cancelInvoice')}
+        draft={{ kind: 'cancelReceivable', path: 'cancellations', body, terms }}
+      />
     </>
   )
 }

@@ -71,7 +71,7 @@ function OfferActions({ offer }: { readonly offer: Offer }) {
     terms: { ...ending, to: from.name },
   }
   if (state !== 'open')
-    return from.isOwn ? <DraftButton draft={release}>{b('takeBack')}</DraftButton> : null
+    return from.isOwn ? <DraftButton text={b('takeBack')} draft={release} /> : null
   if (!to.isOwn) return <Badge>{b(isRepayment ? 'moneyLocked' : 'waitsForSeller')}</Badge>
   const body = {
     receivable: receivable?.number,
@@ -85,11 +85,13 @@ function OfferActions({ offer }: { readonly offer: Offer }) {
   return (
     <>
       {receivable?.owner.address === to.address && amount !== undefined && (
-        <DraftButton isMain draft={{ kind: 'acceptOffer', path: 'acceptances', body, terms }}>
-          {b(isRepayment ? 'acceptRepayment' : 'sell')}
-        </DraftButton>
+        <DraftButton
+          text={b(isRepayment ? 'acceptRepayment' : 'sell')}
+          isMain
+          draft={{ kind: 'acceptOffer', path: 'acceptances', body, terms }}
+        />
       )}
-      <DraftButton draft={release}>{b('declineIt')}</DraftButton>
+      <DraftButton text={b('declineIt')} draft={release} />
     </>
   )
 }

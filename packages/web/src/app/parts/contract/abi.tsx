@@ -2,6 +2,7 @@ import { useState } from 'preact/hooks'
 import type { KnownContract } from '../../state/contracts.ts'
 import { download } from '../../state/download.ts'
 import { useText } from '../../state/language.ts'
+import { Button } from '../buttons.tsx'
 import { Panel } from '../layout.tsx'
 import { CopyButton } from '../references.tsx'
 
@@ -19,9 +20,7 @@ export function AbiPanel({
     <Panel title="ABI">
       <div class="row">
         <CopyButton label={t('copyAbi')} textOf={json} />
-        <button type="button" onClick={() => download(new Blob([json()]), file)}>
-          {t('downloadAbi')}
-        </button>
+        <Button text={t('downloadAbi')} onClick={() => download(new Blob([json()]), file)} />
       </div>
       <details onToggle={({ currentTarget }) => setOpen(currentTarget.open)}>
         <summary>{t('showJson')}</summary>

@@ -9,7 +9,8 @@ import { keepContract } from '../../state/kept-contracts.ts'
 import { useText } from '../../state/language.ts'
 import { linkTo } from '../../state/route.ts'
 import { ArgumentFields } from '../argument-fields.tsx'
-import { Form, type FormValues } from '../form.tsx'
+import { TaskButton } from '../buttons.tsx'
+import { Checkbox, Form, type FormValues } from '../form.tsx'
 import { Panel } from '../layout.tsx'
 
 const isConstructor = (item: AnyAbi[number]): item is AbiItem => item.type === 'constructor'
@@ -22,25 +23,22 @@ export function DeployPanel({ compiled }: { readonly compiled: Compiled }) {
   const { name, abi, code, needsLibraries, source, countsMilliseconds } = compiled
   const inputs = abi.find(isConstructor)?.inputs ?? []
   const isDeployable = code.length > 0 && !needsLibraries
-  const deploy = ({ text, texts }: FormValues): void => {
-    void action.run(async (account) => {
+  const deploy = ({ text, texts }: FormValues): Promise<void> =>
+    action.run(async (account) => {
       const { client } = chain
       await assertTimeUnitsFit(client, compiled)
       const args = argumentsOf(inputs, texts('argument'))
       const publish = isPublished
         ? { name, source: text('source') === '' ? undefined : source }
         : undefined
+      const options = { publish, countsMilliseconds }
       const address = addressOf(
-        await Contract.deploy({ client, account, abi }, code, args, {
-          publish,
-          countsMilliseconds,
-        }),
+        await Contract.deploy({ client, account, abi }, code, args, options),
       )
       keepContract(chain, { address, name, abi })
       location.hash = linkTo(chain.groupId, 'contract', address)
       return { isGood: true, text: address }
     })
-  }
   return (
     <Panel title={t('deployContract', { name })}>
       <p>{t('codeBytes', { n: code.length })}</p>
@@ -48,22 +46,20 @@ export function DeployPanel({ compiled }: { readonly compiled: Compiled }) {
       {isDeployable && (
         <Form class="stack" onSend={deploy}>
           <ArgumentFields inputs={inputs} />
-          <label class="tick">
-            <input
-              type="checkbox"
-              checked={isPublished}
-              onChange={({ currentTarget }) => setPublished(currentTarget.checked)}
-            />
-            {t('publishAbi')}
-          </label>
-          <label class="tick">
-            <input type="checkbox" name="source" disabled={!isPublished || source === undefined} />
-            {t('publishSource')}
-          </label>
+          <Checkbox
+            isTick
+            text={t('publishAbi')}
+            checked={isPublished}
+            onChange={({ currentTarget }) => setPublished(currentTarget.checked)}
+          />
+          <Checkbox
+            isTick
+            text={t('publishSource')}
+            name="source"
+            disabled={!isPublished || source === undefined}
+          />
           <p class="note">{t('publishedForEver')}</p>
-          <button type="submit" class="main" disabled={action.isBusy}>
-            {t('deploy')}
-          </button>
+          <TaskButton task={action} text={t('deploy')} class="main" />
         </Form>
       )}
       <OutcomeText action={action} />

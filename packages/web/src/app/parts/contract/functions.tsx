@@ -14,8 +14,9 @@ import { orNothing } from '../../state/or-nothing.ts'
 import { OnlyForWriters } from '../../state/rights.tsx'
 import { useReader } from '../../state/signer.tsx'
 import { ArgumentFields } from '../argument-fields.tsx'
+import { Button, TaskButton } from '../buttons.tsx'
 import { EventTable } from '../events.tsx'
-import { Form, type FormValues, TaskButton } from '../form.tsx'
+import { Form, type FormValues } from '../form.tsx'
 import { Panel } from '../layout.tsx'
 import { TransactionLink } from '../references.tsx'
 
@@ -73,7 +74,7 @@ function ReadForm({ contract, item }: FormProps) {
       <summary>{name}</summary>
       <Form class="row" onSend={read}>
         <ArgumentFields inputs={inputs} />
-        <button type="submit">{t('read')}</button>
+        <Button text={t('read')} />
       </Form>
       <div role="status">
         {result !== undefined && (

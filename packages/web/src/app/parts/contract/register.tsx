@@ -7,7 +7,8 @@ import { useChain } from '../../state/chain.ts'
 import { type KnownContract, refreshContract } from '../../state/contracts.ts'
 import { useText } from '../../state/language.ts'
 import { orNothing } from '../../state/or-nothing.ts'
-import { Form, type FormValues, InputField, TaskButton } from '../form.tsx'
+import { TaskButton } from '../buttons.tsx'
+import { Checkbox, Form, type FormValues, InputField } from '../form.tsx'
 import { Field, Panel } from '../layout.tsx'
 
 type Props = { readonly address?: string; readonly contract?: KnownContract | undefined }
@@ -44,10 +45,7 @@ export function RegisterPanel({ address, contract }: Props) {
             type="file"
             accept=".json,.abi"
           />
-          <label class="tick">
-            <input type="checkbox" name="source" />
-            {t('publishBuildSource')}
-          </label>
+          <Checkbox isTick name="source" text={t('publishBuildSource')} />
           <TaskButton task={action} text={t('signAndPublish')} />
         </Form>
       </details>

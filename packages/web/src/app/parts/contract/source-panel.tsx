@@ -5,6 +5,7 @@ import { problemsIn } from '../../editor/problems.ts'
 import { useChain } from '../../state/chain.ts'
 import { useText } from '../../state/language.ts'
 import { storedSources, storeSources } from '../../state/sources.ts'
+import { Button } from '../buttons.tsx'
 import { CodeEditor } from '../code-editor.tsx'
 import { chosenEncoding, EncodingMenu } from '../encoding-menu.tsx'
 import { Form, type FormValues, InputField } from '../form.tsx'
@@ -70,9 +71,7 @@ export function SourcePanel({
           onText={(text) => change(new Map(files).set(name, text))}
         />
       </div>
-      <button type="button" class="main" disabled={isBusy} onClick={() => void compile()}>
-        {t('compile')}
-      </button>
+      <Button text={t('compile')} class="main" disabled={isBusy} onClick={compile} />
       <div role="status" class="outcome">
         {isBusy && <p class="empty">{t('compiling')}</p>}
         {note !== undefined && <p class="notice plain">{note}</p>}
@@ -112,13 +111,11 @@ function FileTools(props: ToolProps) {
   return (
     <Form class="row" onSend={add}>
       <InputField label={t('newFile')} name="file" required placeholder="Token.sol" />
-      <button type="submit">{t('create')}</button>
+      <Button text={t('create')} />
       <EncodingMenu />
       <Upload {...props} isFolder={false} />
       <Upload {...props} isFolder />
-      <button type="button" disabled={files.size < 2} onClick={remove}>
-        {t('removeFile')}
-      </button>
+      <Button text={t('removeFile')} disabled={files.size < 2} onClick={remove} />
     </Form>
   )
 }

@@ -9,6 +9,7 @@ import { useChain } from '../../state/chain.ts'
 import { decodeValues } from '../../state/decoding.ts'
 import { useText } from '../../state/language.ts'
 import { useAnswer } from '../../state/use-answer.ts'
+import { Button } from '../buttons.tsx'
 import { CodeEditor } from '../code-editor.tsx'
 import { Facts, Loading, Panel } from '../layout.tsx'
 import { AddressLink } from '../references.tsx'
@@ -37,9 +38,7 @@ export function PublishedSourcePanel({ registration }: Props) {
       {error !== undefined && (
         <>
           <Loading error={error} />
-          <button type="button" onClick={reload}>
-            {t('verifyAgain')}
-          </button>
+          <Button text={t('verifyAgain')} onClick={reload} />
         </>
       )}
       {value !== undefined && 'units' in value && (

@@ -15,7 +15,7 @@ import { useFormats, useText } from '../../state/language.ts'
 import { useMayWrite } from '../../state/rights.tsx'
 import { useHasRole } from '../../state/role.tsx'
 import { useAnswer } from '../../state/use-answer.ts'
-import { TaskButton } from '../form.tsx'
+import { Button, TaskButton } from '../buttons.tsx'
 import { Facts, Loading, PageTitle, Panel } from '../layout.tsx'
 import { AddressLink, BlockLink, Copyable } from '../references.tsx'
 import { LongText } from '../values.tsx'
@@ -98,9 +98,7 @@ function Content({ id }: { readonly id: string }) {
       ) : (
         <p>
           <bdi class="long">{file.name}</bdi>{' '}
-          <button type="button" onClick={() => download(file.blob, file.name)}>
-            {t('documentSave')}
-          </button>
+          <Button text={t('documentSave')} onClick={() => download(file.blob, file.name)} />
         </p>
       )}
       {file?.text !== undefined && (

@@ -6,7 +6,8 @@ import { useClosedGroup } from '../../state/closed-group.ts'
 import { useText } from '../../state/language.ts'
 import { accountName } from '../../state/names.ts'
 import { useAnswer } from '../../state/use-answer.ts'
-import { Form, type FormValues, InputField, TaskButton } from '../form.tsx'
+import { TaskButton } from '../buttons.tsx'
+import { Form, type FormValues, InputField } from '../form.tsx'
 import { Loading, Panel } from '../layout.tsx'
 
 const MEBIBYTE = 1_048_576

@@ -5,16 +5,14 @@ import type { BatchAnswer } from '../../net/lists.ts'
 import { newKey } from '../../state/kept-orders.ts'
 import { useText } from '../../state/language.ts'
 import { Cause } from '../business/cause.tsx'
-import { CloseButton, Dialog } from '../business/dialog.tsx'
+import { CloseButton, DialogButton, type DialogButtonProps } from '../business/dialog.tsx'
 import { useWords } from '../business/words.ts'
+import { Button } from '../buttons.tsx'
 import { type ListText, useListText } from './words.tsx'
 
 type Failure = Exclude<BatchAnswer, { batch: unknown }>
 
-interface Props {
-  readonly text: string
-  readonly title: string
-  readonly class?: string
+interface Props extends DialogButtonProps {
   /** What the user can do while the outcome is not known. */
   readonly advice: ListText
   readonly write: (key: string) => Promise<BatchAnswer>
@@ -28,16 +26,15 @@ export function BatchButton(props: Props) {
   const l = useListText()
   const { b } = useWords()
   const [key] = useState(newKey)
-  const [isOpen, setOpen] = useState(false)
   const [isSending, setSending] = useState(false)
   const [failure, setFailure] = useState<Failure>()
   const mayHaveArrived = useRef(false)
-  const send = async (): Promise<void> => {
+  const send = async (close: () => void): Promise<void> => {
     setSending(true)
     const answer = await props.write(key)
     setSending(false)
     if ('batch' in answer) {
-      setOpen(false)
+      close()
       return props.onDone(answer.batch)
     }
     // The refusal of a repetition says nothing about an earlier attempt.
@@ -45,12 +42,9 @@ export function BatchButton(props: Props) {
     setFailure(mayHaveArrived.current ? { ...answer, outcome: 'unknown' } : answer)
   }
   return (
-    <>
-      <button type="button" class={props.class} onClick={() => setOpen(true)}>
-        {props.text}
-      </button>
-      {isOpen && (
-        <Dialog title={props.title} onClose={() => setOpen(false)}>
+    <DialogButton {...props}>
+      {(close) => (
+        <>
           {props.children}
           <div role="status" class="outcome">
             {isSending && <p class="notice">{b('orderSending')}</p>}
@@ -63,13 +57,16 @@ export function BatchButton(props: Props) {
             )}
           </div>
           <div class="row">
-            <button type="button" class="main" disabled={isSending} onClick={() => void send()}>
-              {b(failure === undefined ? 'confirm' : 'tryAgain')}
-            </button>
+            <Button
+              text={b(failure === undefined ? 'confirm' : 'tryAgain')}
+              class="main"
+              disabled={isSending}
+              onClick={() => send(close)}
+            />
             <CloseButton text={t('close')} />
           </div>
-        </Dialog>
+        </>
       )}
-    </>
+    </DialogButton>
   )
 }

@@ -2,21 +2,23 @@
  * The rows of a batch, with a search, a filter and an export.
  * @module
  */
-import { csvText } from '@bcos-ts/common/internal'
+import { csvHead, csvLine, csvText } from '@bcos-ts/common/internal'
 import type { ListBatch, ListRow, Page, RowStatus } from '@bcos-ts/service/internal'
 import { useMemo, useState } from 'preact/hooks'
 import { readAllRows } from '../../net/lists.ts'
 import { groupedAmount } from '../../state/amounts.ts'
 import { useChain } from '../../state/chain.ts'
-import { csvHead, csvLine } from '../../state/csv.ts'
 import { download } from '../../state/download.ts'
+import { type Translate, useText } from '../../state/language.ts'
 import { type Answer, useRepeatedAnswer } from '../../state/use-answer.ts'
 import { progressOf } from '../business/batches.tsx'
 import { causeText } from '../business/cause-text.ts'
 import { Waiting } from '../business/cause.tsx'
 import { Gaps } from '../business/list.tsx'
 import { useWords, type Words } from '../business/words.ts'
-import { Field, Panel } from '../layout.tsx'
+import { Button } from '../buttons.tsx'
+import { InputField, optionsOf, SelectField } from '../form.tsx'
+import { Panel } from '../layout.tsx'
 import { TRANSLATORS } from './causes.ts'
 import { PAGE_ROWS, Paged, RowsTable } from './rows.tsx'
 import { useListText } from './words.tsx'
@@ -48,7 +50,7 @@ export function useBatchRows(batch: ListBatch): Answer<Page<ListRow>> {
   return useRepeatedAnswer(read, [kept], REFRESH_MS + progressOf(batch).all * ROW_MS)
 }
 
-function csvOf(words: Words, rows: readonly ListRow[]): string {
+function csvOf(t: Translate, words: Words, rows: readonly ListRow[]): string {
   const [{ b }, l] = [words, TRANSLATORS[words.language]]
   const causeOf = ({ problem }: ListRow): string | undefined => problem && causeText(words, problem)
   const columns: readonly (readonly [string, (row: ListRow) => string | undefined])[] = [
@@ -59,10 +61,10 @@ function csvOf(words: Words, rows: readonly ListRow[]): string {
     [b('asset'), (row) => row.asset],
     [b('reference'), (row) => csvText(row.reference)],
     [b('invoiceNumber'), (row) => csvText(row.invoiceNumber)],
-    [l('state'), (row) => l(`row_${row.status}`)],
+    [t('state'), (row) => l(`row_${row.status}`)],
     [l('reason'), causeOf],
-    [l('time'), (row) => row.time],
-    [l('transaction'), (row) => row.transaction],
+    [t('time'), (row) => row.time],
+    [t('transaction'), (row) => row.transaction],
   ]
   const lines = rows.map((row) => csvLine(columns.map(([, cellOf]) => cellOf(row) ?? '')))
   return csvHead(columns.map(([title]) => title)) + lines.join('')
@@ -83,7 +85,7 @@ export function BatchRowsPanel(props: {
   readonly answer: Answer<Page<ListRow>>
 }) {
   const { batch, answer } = props
-  const [l, words] = [useListText(), useWords()]
+  const [t, l, words] = [useText(), useListText(), useWords()]
   const [search, setSearch] = useState('')
   const [chosen, setChosen] = useState<string>()
   // Nobody would find the rows that are not paid among the pages of a long list.
@@ -94,36 +96,36 @@ export function BatchRowsPanel(props: {
       (filter === 'all' || filter === row.status || (filter === 'unpaid' && !isPaid(row))) &&
       (search === '' || textOf(words, row).includes(search)),
   )
+  const statuses = STATUSES.filter((one) => batch.counts[one] > 0 || one === filter)
   const save = (): void =>
     download(
-      new Blob([csvOf(words, rows ?? [])], { type: 'text/csv' }),
+      new Blob([csvOf(t, words, rows ?? [])], { type: 'text/csv' }),
       `${batch.name.replaceAll(/[^\p{L}\d-]/gu, '_')}-${l('results')}.csv`,
     )
   const saveButton = (
-    <button type="button" disabled={!rows?.length} onClick={save}>
-      {l('saveRows', { n: rows?.length ?? 0 })}
-    </button>
+    <Button
+      text={l('saveRows', { n: rows?.length ?? 0 })}
+      disabled={!rows?.length}
+      onClick={save}
+    />
   )
   return (
     <Panel title={l('rows')} actions={saveButton}>
       <div class="row">
-        <Field label={l('search')}>
-          <input
-            type="search"
-            onInput={({ currentTarget }) => setSearch(folded(currentTarget.value))}
-          />
-        </Field>
-        <Field label={l('state')}>
-          <select value={filter} onChange={({ currentTarget }) => setChosen(currentTarget.value)}>
-            <option value="all">{l('allRows')}</option>
-            <option value="unpaid">{l('unpaidRows')}</option>
-            {STATUSES.filter((one) => batch.counts[one] > 0 || one === filter).map((one) => (
-              <option key={one} value={one}>
-                {l(`row_${one}`)}
-              </option>
-            ))}
-          </select>
-        </Field>
+        <InputField
+          label={t('search')}
+          type="search"
+          onInput={({ currentTarget }) => setSearch(folded(currentTarget.value))}
+        />
+        <SelectField
+          label={t('state')}
+          value={filter}
+          onChange={({ currentTarget }) => setChosen(currentTarget.value)}
+        >
+          <option value="all">{l('allRows')}</option>
+          <option value="unpaid">{l('unpaidRows')}</option>
+          {optionsOf(statuses, (one) => l(`row_${one}`))}
+        </SelectField>
       </div>
       <Waiting error={answer.error} isQuiet={rows !== undefined} />
       <Gaps gaps={answer.value?.gaps} />

@@ -12,7 +12,7 @@ import { ReceiversTable } from '../business/receivers.tsx'
 import { TermsList } from '../business/terms.tsx'
 import { operationText, useWords } from '../business/words.ts'
 import { Panel } from '../layout.tsx'
-import { Table } from '../table.tsx'
+import { ItemTable } from '../table.tsx'
 import { BatchButton } from './batch-button.tsx'
 import { notesOf } from './causes.ts'
 import { Paged, RowsTable, type ShownRow, Totals } from './rows.tsx'
@@ -27,13 +27,13 @@ export interface Checked {
 function RefusalsPanel({ refusals }: Pick<ListCheck, 'refusals'>) {
   const l = useListText()
   const show = (shown: ListCheck['refusals']) => (
-    <Table
+    <ItemTable
       label={l('refusals')}
-      columns={[{ title: l('line'), kind: 'number' }, { title: l('reason') }]}
-      rows={shown.map(({ line, ...refusal }, key) => ({
-        key,
-        cells: [line ?? false, <RowCause key="cause" {...refusal} />],
-      }))}
+      items={shown}
+      columns={[
+        [l('line'), ({ line }) => line ?? false, 'number'],
+        [l('reason'), (one) => <RowCause {...one} />],
+      ]}
     />
   )
   return (

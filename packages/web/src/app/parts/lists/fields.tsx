@@ -12,9 +12,9 @@ import { assetChoices, CHOICES_MS } from '../business/fields.tsx'
 import { useWords } from '../business/words.ts'
 import { cut } from '../chain-lists.tsx'
 import { EncodingMenu } from '../encoding-menu.tsx'
-import { Field } from '../layout.tsx'
+import { Checkbox, InputField, optionsFrom, optionsOf, SelectField } from '../form.tsx'
 import { ROLES } from './causes.ts'
-import { ChoiceField, LIST_CHOICE } from './invoices.tsx'
+import { LIST_CHOICE } from './invoices.tsx'
 import { useListText } from './words.tsx'
 
 /** What the checks of a file have told about it. */
@@ -43,29 +43,14 @@ export function requestIn(form: HTMLFormElement | null, name: string): ListReque
   }
 }
 
-function TextField({ name }: { readonly name: 'batch' | 'skipLines' }) {
-  const l = useListText()
-  return (
-    <Field label={l(`field_${name}`)}>
-      <input name={name} placeholder={l(`example_${name}`)} autoComplete="off" />
-    </Field>
-  )
-}
-
 function SheetMenu({ sheets }: Pick<FileParts, 'sheets'>) {
   const [l, { b }] = [useListText(), useWords()]
   if (sheets.length === 0) return null
   return (
-    <Field label={l('field_sheet')}>
-      <select name="sheet">
-        <option value="">{b('choose')}</option>
-        {sheets.map((one) => (
-          <option key={one} value={one}>
-            {withoutBidi(one)}
-          </option>
-        ))}
-      </select>
-    </Field>
+    <SelectField label={l('field_sheet')} name="sheet">
+      <option value="">{b('choose')}</option>
+      {optionsOf(sheets, withoutBidi)}
+    </SelectField>
   )
 }
 
@@ -77,17 +62,16 @@ function ColumnMenus({ header }: Pick<FileParts, 'header'>) {
     <fieldset class="boxes column-menus">
       <legend>{l('field_columns')}</legend>
       {header.map((cell, at) => (
-        <Field key={at} label={cut(cell)} hint={l('columnNumber', { n: at + 1 })}>
-          <select name="columns">
-            <option value="">{l('automatic')}</option>
-            {ROLES.map((role) => (
-              <option key={role} value={`${role}=${at + 1}`}>
-                {l(`role_${role}`)}
-              </option>
-            ))}
-            <option value={`ignore=${at + 1}`}>{l('ignore')}</option>
-          </select>
-        </Field>
+        <SelectField
+          key={at}
+          label={cut(cell)}
+          hint={l('columnNumber', { n: at + 1 })}
+          name="columns"
+        >
+          <option value="">{l('automatic')}</option>
+          {optionsFrom(ROLES.map((role) => [`${role}=${at + 1}`, l(`role_${role}`)]))}
+          <option value={`ignore=${at + 1}`}>{l('ignore')}</option>
+        </SelectField>
       ))}
     </fieldset>
   )
@@ -116,46 +100,40 @@ export function ListFields({
   return (
     <>
       <div class="list-fields">
-        <TextField name="batch" />
-        <Field label={l('field_asset')}>
-          <select name="asset">
-            <option value="">{l('asInFile')}</option>
-            {assetChoices(
+        <InputField label={l('field_batch')} name="batch" placeholder={l('example_batch')} />
+        <SelectField label={words.b('asset')} name="asset">
+          <option value="">{l('asInFile')}</option>
+          {optionsFrom(
+            assetChoices(
               words,
               balances.map(({ asset }) => asset),
-            )?.map(([value, text]) => (
-              <option key={value} value={value}>
-                {text}
-              </option>
-            ))}
-          </select>
-        </Field>
+            ) ?? [],
+          )}
+        </SelectField>
         {!isWorkbook && <EncodingMenu />}
         <SheetMenu sheets={sheets} />
         {accounts.length > 0 && (
-          <Field label={words.b('ownAccount')}>
-            <select name="account">
-              <option value="">{l('mainAccount')}</option>
-              {accounts.map((one) => (
-                <option key={one}>{one}</option>
-              ))}
-            </select>
-          </Field>
+          <SelectField label={words.b('ownAccount')} name="account">
+            <option value="">{l('mainAccount')}</option>
+            {optionsOf(accounts)}
+          </SelectField>
         )}
       </div>
       <details ref={rare}>
         <summary>{l('moreFields')}</summary>
         <ColumnMenus header={header} />
         <div class="list-fields">
-          <TextField name="skipLines" />
-          <Field label={l('field_decimalMark')}>
-            <select name="decimalMark">
-              <option value="">{l('asInFile')}</option>
-              <option value=".">{l('markPoint')}</option>
-              <option value=",">{l('markComma')}</option>
-            </select>
-          </Field>
-          <ChoiceField />
+          <InputField
+            label={l('field_skipLines')}
+            name="skipLines"
+            placeholder={l('example_skipLines')}
+          />
+          <SelectField label={l('field_decimalMark')} name="decimalMark">
+            <option value="">{l('asInFile')}</option>
+            <option value=".">{l('markPoint')}</option>
+            <option value=",">{l('markComma')}</option>
+          </SelectField>
+          <Checkbox isTick name={LIST_CHOICE} text={l('field_resembling')} />
         </div>
       </details>
     </>

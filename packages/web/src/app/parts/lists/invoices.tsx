@@ -9,16 +9,6 @@ import { useListText } from './words.tsx'
 /** The one refusal because of an invoice that a list can override. */
 export const LIST_CHOICE = 'keepsInvoiceOpen' satisfies keyof InvoiceChoices
 
-export function ChoiceField() {
-  const l = useListText()
-  return (
-    <label class="tick">
-      <input type="checkbox" name={LIST_CHOICE} />
-      {l('field_resembling')}
-    </label>
-  )
-}
-
 export const hasInvoiceNote = (row: ListRow): boolean =>
   row.invoiceNumber !== undefined || row.keepsInvoiceOpen === true
 

@@ -4,7 +4,6 @@
  */
 import type { ListRow, ListTotal, RowStatus } from '@bcos-ts/service/internal'
 import type { ComponentChildren } from 'preact'
-import { useState } from 'preact/hooks'
 import type { Refusal } from '../../state/causes.ts'
 import { useFormats, useText } from '../../state/language.ts'
 import { Cause } from '../business/cause.tsx'
@@ -12,7 +11,7 @@ import { UserText } from '../business/list.tsx'
 import { useWords } from '../business/words.ts'
 import { Badge } from '../layout.tsx'
 import { TransactionLink } from '../references.tsx'
-import { Pager, Table } from '../table.tsx'
+import { ItemTable, usePages } from '../table.tsx'
 import { hasInvoiceNote, InvoiceNote } from './invoices.tsx'
 import { RowCause, useListText } from './words.tsx'
 
@@ -34,23 +33,11 @@ export function Paged<T>(props: {
   readonly items: readonly T[]
   readonly show: (items: readonly T[]) => ComponentChildren
 }) {
-  const t = useText()
-  const { label, items, show } = props
-  const [wanted, setFirst] = useState(0)
-  const last = Math.max(0, Math.floor((items.length - 1) / PAGE_ROWS) * PAGE_ROWS)
-  const first = Math.min(wanted, last)
-  const to = Math.min(first + PAGE_ROWS, items.length)
+  const { shown, pager } = usePages(props.label, props.items, PAGE_ROWS, true)
   return (
     <>
-      {show(items.slice(first, to))}
-      <Pager
-        label={label}
-        hasPrevious={first > 0}
-        hasNext={first < last}
-        onMove={(step) => setFirst(first + step * PAGE_ROWS)}
-        onEnd={(end) => setFirst(end === 'first' ? 0 : last)}
-        text={t('range', { from: first + 1, to, all: items.length })}
-      />
+      {props.show(shown)}
+      {pager}
     </>
   )
 }
@@ -88,18 +75,11 @@ export function RowsTable(props: {
   readonly isUndecided?: boolean
 }) {
   const { label, rows, isUndecided = false } = props
-  const l = useListText()
+  const [t, l] = [useText(), useListText()]
   const { b, exactParty, money } = useWords()
-  const paymentCells = (row: ListRow) => [
-    row.serial !== undefined && <UserText text={row.serial.toUpperCase()} />,
-    <UserText key="to" text={exactParty(row.owner ?? row.to)} />,
-    money(row),
-    <UserText key="reference" text={row.reference} />,
-    hasInvoiceNote(row) && <InvoiceNote row={row} />,
-  ]
-  const cellsOf = (row: ShownRow) => [
-    row.line,
-    ...('to' in row ? paymentCells(row) : [false, false, false, false, false]),
+  const ofPayment = (cellOf: (row: ListRow) => ComponentChildren) => (row: ShownRow) =>
+    'to' in row && cellOf(row)
+  const stateOf = (row: ShownRow) =>
     row.refusal === undefined ? (
       !isUndecided && 'to' in row && <Result row={row} />
     ) : (
@@ -107,21 +87,26 @@ export function RowsTable(props: {
         <Badge tone="bad">{l('refused')}</Badge>
         <RowCause {...row.refusal} />
       </div>
-    ),
-  ]
+    )
   return (
-    <Table
+    <ItemTable
       label={label}
+      items={rows}
+      keyOf={({ line }) => line}
       columns={[
-        { title: l('line'), kind: 'number' },
-        { title: l('serial') },
-        { title: b('receiver') },
-        { title: b('amount'), kind: 'number' },
-        { title: b('reference') },
-        { title: b('invoiceName') },
-        { title: l('state') },
+        [l('line'), ({ line }) => line, 'number'],
+        [
+          l('serial'),
+          ofPayment(
+            ({ serial }) => serial !== undefined && <UserText text={serial.toUpperCase()} />,
+          ),
+        ],
+        [b('receiver'), ofPayment((row) => <UserText text={exactParty(row.owner ?? row.to)} />)],
+        [b('amount'), ofPayment(money), 'number'],
+        [b('reference'), ofPayment((row) => <UserText text={row.reference} />)],
+        [b('invoiceName'), ofPayment((row) => hasInvoiceNote(row) && <InvoiceNote row={row} />)],
+        [t('state'), stateOf],
       ]}
-      rows={rows.map((row) => ({ key: row.line, cells: cellsOf(row) }))}
     />
   )
 }

@@ -2,23 +2,25 @@
  * Why a file could repeat or lose a payment, and the choices of the user. None of them is recommended.
  * @module
  */
-import type { EarlierPayment, ListDoubt, ListRow, ListStop } from '@bcos-ts/service/internal'
+import type {
+  EarlierPayment,
+  ListCheck,
+  ListDoubt,
+  ListRow,
+  ListStop,
+} from '@bcos-ts/service/internal'
 import { useFormats } from '../../state/language.ts'
 import { UserText } from '../business/list.tsx'
 import { useWords } from '../business/words.ts'
+import { Button } from '../buttons.tsx'
 import { Panel } from '../layout.tsx'
-import { Table } from '../table.tsx'
+import { ItemTable } from '../table.tsx'
 import { useListText } from './words.tsx'
 
 /** One of the two parameters with which a stopped file is checked again. It replaces a name that the user has typed. */
 export type StopChoice = Pick<ListStop, 'continue' | 'batch'>
 
-function Payment({
-  to,
-  amount,
-  asset,
-  reference,
-}: Pick<ListRow, 'to' | 'amount' | 'asset' | 'reference'>) {
+function Payment({ to, amount, asset, reference }: EarlierPayment | ListRow) {
   const l = useListText()
   const { exactParty, money } = useWords()
   if (to === '') return <p>{l('unreadablePayment')}</p>
@@ -35,13 +37,7 @@ function Payment({
   )
 }
 
-function Doubts({
-  doubts,
-  rows,
-}: {
-  readonly doubts: readonly ListDoubt[]
-  readonly rows: readonly ListRow[]
-}) {
+function Doubts({ doubts, rows }: Pick<ListStop, 'doubts'> & Pick<ListCheck, 'rows'>) {
   const l = useListText()
   const { b } = useWords()
   const formats = useFormats()
@@ -49,31 +45,29 @@ function Doubts({
     if (list === undefined) return l('singlePayment')
     return list === '' ? l('formerList') : b('fromList', { name: list })
   }
-  const cellsOf = ({ kind, line, payment }: ListDoubt) => {
+  const ownPayment = ({ line }: ListDoubt) => {
     const row = rows.find((one) => one.line === line)
-    return [
-      line ?? '–',
-      row === undefined ? '–' : <Payment {...row} />,
-      <>
-        <Payment {...payment} />
-        <p class="details">
-          <span>{formats.time(Date.parse(payment.time))}</span>
-          <bdi>{originOf(payment)}</bdi>
-        </p>
-      </>,
-      l(`doubt_${kind}`),
-    ]
+    return row === undefined ? '–' : <Payment {...row} />
   }
+  const earlierPayment = ({ payment }: ListDoubt) => (
+    <>
+      <Payment {...payment} />
+      <p class="details">
+        <span>{formats.time(Date.parse(payment.time))}</span>
+        <bdi>{originOf(payment)}</bdi>
+      </p>
+    </>
+  )
   return (
-    <Table
+    <ItemTable
       label={l('doubts')}
+      items={doubts}
       columns={[
-        { title: l('line'), kind: 'number' },
-        { title: l('inThisFile') },
-        { title: l('earlierPayment') },
-        { title: l('likeness') },
+        [l('line'), ({ line }) => line ?? '–', 'number'],
+        [l('inThisFile'), ownPayment],
+        [l('earlierPayment'), earlierPayment],
+        [l('likeness'), ({ kind }) => l(`doubt_${kind}`)],
       ]}
-      rows={doubts.map((doubt, key) => ({ key, cells: cellsOf(doubt) }))}
     />
   )
 }
@@ -92,9 +86,10 @@ export function StopPanel(props: {
     const meaning = reason === 'paidElsewhere' ? 'newDebts' : parameter
     return (
       <div>
-        <button type="button" onClick={() => onChoose({ batch: undefined, [parameter]: value })}>
-          {l(`choose_${meaning}`)}
-        </button>
+        <Button
+          text={l(`choose_${meaning}`)}
+          onClick={() => onChoose({ batch: undefined, [parameter]: value })}
+        />
         <p class="note">{l(`meaning_${meaning}`, { name: value })}</p>
       </div>
     )

@@ -1,13 +1,12 @@
-import { useContext } from 'preact/hooks'
 import type { Refusal } from '../../state/causes.ts'
-import { WordingContext } from '../../state/language.ts'
+import { useLanguage } from '../../state/language.ts'
 import { isOpenState } from '../business/cause-text.ts'
 import { Cause } from '../business/cause.tsx'
 import { TRANSLATORS } from './causes.ts'
 
 export type { ListText } from './causes.ts'
 
-export const useListText = () => TRANSLATORS[useContext(WordingContext).language]
+export const useListText = () => TRANSLATORS[useLanguage()]
 
 /** Why a check has refused a row. After a stop by an invoice, it also has the ways on that a list has. */
 export function RowCause(refusal: Refusal) {

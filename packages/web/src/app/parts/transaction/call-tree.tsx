@@ -7,6 +7,7 @@ import { useContract } from '../../state/contracts.ts'
 import { decodeCall, decodeValues } from '../../state/decoding.ts'
 import { useFormats, useText } from '../../state/language.ts'
 import { orNothing } from '../../state/or-nothing.ts'
+import { Button } from '../buttons.tsx'
 import { Badge } from '../layout.tsx'
 import { OutcomeBadge } from '../status.tsx'
 import { Bytes, InlineValues, LongText, Party } from '../values.tsx'
@@ -38,9 +39,11 @@ function Frame({ call, level }: { readonly call: TracedCall; readonly level: num
           ))}
           {count < calls.length && (
             <li>
-              <button type="button" class="small" onClick={() => setCount(2 * count + SHOWN)}>
-                {t('moreCalls', { n: calls.length - count })}
-              </button>
+              <Button
+                text={t('moreCalls', { n: calls.length - count })}
+                class="small"
+                onClick={() => setCount(2 * count + SHOWN)}
+              />
             </li>
           )}
         </ul>

@@ -1,1 +1,0 @@
-export { csvHead, csvLine } from '@bcos-ts/common/internal'
