@@ -11,11 +11,11 @@ import {
   type Timers,
   toHex,
 } from '@bcos-ts/common/internal'
-import type { ServiceClient } from '@bcos-ts/service/internal'
+import { MESSAGE_KINDS, type ServiceClient } from '@bcos-ts/service/internal'
 import { UsageError } from '@bcos-ts/shell/internal'
 import { replacePrivateFile } from '../private-files.ts'
 import { type Alert, type AlertSettings, readAlerts } from './alert-file.ts'
-import { BUSINESS_KINDS, type BusinessKind, readBusiness } from './business.ts'
+import { type BusinessKind, readBusiness } from './business.ts'
 import { chatBatch, ChatRateLimit } from './chat.ts'
 import { firstEventPosition, readEvents } from './events.ts'
 import { busyRobotText, testText, troubleText } from './texts.ts'
@@ -133,7 +133,7 @@ export class Alerts {
       }),
     )
     const { service, file } = this.#init
-    const businessKinds = service() === undefined ? [] : BUSINESS_KINDS
+    const businessKinds = service() === undefined ? [] : MESSAGE_KINDS
     return { alerts, kinds: this.#watcher.kinds, businessKinds, isStored: file !== undefined }
   }
 

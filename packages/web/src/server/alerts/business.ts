@@ -9,21 +9,11 @@ import { gapNews } from './gap.ts'
 import type { Language } from './texts.ts'
 import { DETAILS_LENGTH_MAX, type News, type Webhook } from './webhook.ts'
 
-export const BUSINESS_KINDS = [
-  'receipt',
-  'payment',
-  'redemption',
-  'offer',
-  'document',
-  'receivable',
-  'transfer',
-] as const
-
-export type BusinessKind = (typeof BUSINESS_KINDS)[number]
+export type BusinessKind = Message['kind']
 
 export interface ChosenBusiness {
   readonly group: number
-  readonly kinds: readonly Message['kind'][]
+  readonly kinds: readonly BusinessKind[]
   /** Whether a chat robot gets amounts and the names of documents. The format JSON always has them. */
   readonly showsAmounts: boolean
 }

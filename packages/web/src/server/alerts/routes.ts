@@ -1,3 +1,4 @@
+import { MESSAGE_KINDS } from '@bcos-ts/service/internal'
 import { UsageError } from '@bcos-ts/shell/internal'
 import { type DeclaredRoute, inputRoute, jsonRoute } from '../caller.ts'
 import type { Exchange } from '../exchange.ts'
@@ -5,12 +6,11 @@ import type { Input } from '../input.ts'
 import type { OidcLogin } from '../oidc/oidc-login.ts'
 import type { AlertSettings } from './alert-file.ts'
 import type { Alerts } from './alerts.ts'
-import { BUSINESS_KINDS } from './business.ts'
 import { STATE_KINDS } from './watcher.ts'
 import { FORMATS, type Receiver } from './webhook.ts'
 
 const NAME_MAX = 64
-const KINDS: readonly string[] = [...STATE_KINDS, 'event', ...BUSINESS_KINDS]
+const KINDS: readonly string[] = [...STATE_KINDS, 'event', ...MESSAGE_KINDS]
 
 /** `change` is `add`, `edit`, `remove` or `test`. */
 export function alertRoutes(alerts: Alerts, oidc: OidcLogin | undefined): readonly DeclaredRoute[] {
@@ -91,7 +91,7 @@ function choicesOf(input: Input): Pick<AlertSettings, 'kinds' | 'event' | 'busin
         name: input.text('event').trim(),
       }
     : undefined
-  const ofService = BUSINESS_KINDS.filter((kind) => chosen.includes(kind))
+  const ofService = MESSAGE_KINDS.filter((kind) => chosen.includes(kind))
   const showsAmounts = input.has('showsAmounts') && input.boolean('showsAmounts')
   const business =
     ofService.length > 0
