@@ -129,15 +129,6 @@ export async function saveDocument(
   } finally {
     await handle.close()
   }
-  show(
-    context,
-    `Saved "${name}" from ${partyText(signer ?? sender)} as ${file}, with ${counted(size, 'byte')}.`,
-    {
-      file,
-      name,
-      size,
-      sender,
-      signer,
-    },
-  )
+  const sentence = `Saved "${name}" from ${partyText(signer ?? sender)} as ${file}, with ${counted(size, 'byte')}.`
+  show(context, sentence, { file, name, size, sender, signer })
 }

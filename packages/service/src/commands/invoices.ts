@@ -14,11 +14,12 @@ import {
   type MemberContext,
   readPages,
   sayIssuers,
+  show,
   showList,
   signerOf,
   timeText,
 } from './member-context.ts'
-import { moneyIn, moneyOf, type TypedMoney } from './money.ts'
+import { type Money, moneyIn, moneyOf, type TypedMoney } from './money.ts'
 import { isNamed, numberOf } from './numbers.ts'
 import { perform } from './perform.ts'
 
@@ -118,20 +119,17 @@ function termsCell(one: Receivable): string {
   return `no. ${one.invoiceNumber}, ${moneyText(one.amount, one.asset)}${open}${isOpen(one) ? mentionsText(one) : ''}, due on ${one.dueDate}`
 }
 
+const readPrepayments = ({ client, group }: MemberContext, limit: number) =>
+  readPages(limit, (paging) => client.call('listPrepayments', { group, ...paging }))
+
+interface InvoiceFilter extends Partial<Record<'open' | 'awaiting' | 'partlyPaid', true>> {
+  readonly due?: string | true
+}
+
 export async function printInvoices(
   context: MemberContext,
   limit: number,
-  {
-    open,
-    awaiting,
-    partlyPaid,
-    due,
-  }: {
-    readonly open?: true
-    readonly awaiting?: true
-    readonly partlyPaid?: true
-    readonly due?: string | true
-  },
+  { open, awaiting, partlyPaid, due }: InvoiceFilter,
 ): Promise<void> {
   const { client, group } = context
   const dueBy =
@@ -141,19 +139,15 @@ export async function printInvoices(
   const page = await readPages(limit, (paging) =>
     client.call('listReceivables', { group, open, awaiting, dueBy, partlyPaid, ...paging }),
   )
-  const prepayments =
-    (awaiting ?? partlyPaid ?? due) === undefined
-      ? await readPages(limit, (paging) => client.call('listPrepayments', { group, ...paging }))
-      : undefined
+  const isFiltered = (awaiting ?? partlyPaid ?? due) !== undefined
+  const prepayments = isFiltered ? undefined : await readPrepayments(context, limit)
   showList(
     context,
     { ...page, ...(prepayments && { prepayments }) },
     {
       head: ['invoice', 'document', 'creditor', 'debtor', 'confirmed', 'owner', 'state', 'terms'],
       empty:
-        (open ?? awaiting ?? partlyPaid ?? due)
-          ? 'This member has no such invoice.'
-          : 'The group has no invoice yet.',
+        open || isFiltered ? 'This member has no such invoice.' : 'The group has no invoice yet.',
       cellsOf: (one) => [
         String(one.number),
         one.documentName ?? '',
@@ -185,10 +179,8 @@ export async function printInvoices(
 }
 
 export async function clearPrepayment(context: MemberContext, number: string): Promise<void> {
-  const { client, group, terminal } = context
-  const { items } = await readPages(Infinity, (paging) =>
-    client.call('listPrepayments', { group, ...paging }),
-  )
+  const { client, group } = context
+  const { items } = await readPrepayments(context, Infinity)
   const [found, other] = items.filter(isNamed(number))
   if (found === undefined || other !== undefined)
     refuse('notFoundForOperator', {
@@ -196,13 +188,8 @@ export async function clearPrepayment(context: MemberContext, number: string): P
     })
   const { id, terms } = found
   await client.call('clearPrepayment', { group, id }, { key: id })
-  terminal.print(
-    context.isJson
-      ? JSON.stringify(found)
-      : safe(
-          `The prepayment of ${moneyText(terms.amount, terms.asset)} to ${terms.to} stops no further invoice.`,
-        ),
-  )
+  const money = moneyText(terms.amount, terms.asset)
+  show(context, `The prepayment of ${money} to ${terms.to} stops no further invoice.`, found)
 }
 
 const isOpen = ({ state = 'confirmed' }: Receivable): boolean =>
@@ -235,10 +222,7 @@ async function declines(
   return true
 }
 
-export const owedIn = ({
-  amount,
-  assetId: asset,
-}: Receivable): { readonly amount: string; readonly asset: string } | undefined =>
+export const owedIn = ({ amount, assetId: asset }: Receivable): Money | undefined =>
   amount === undefined || asset === undefined ? undefined : { amount, asset }
 
 function typedLoss({ lostUpTo }: InvoiceFlags) {
@@ -256,10 +240,8 @@ export async function confirmInvoice(
   receivable: number,
   flags: InvoiceFlags,
 ): Promise<number> {
-  const [money, invoice] = [
-    await typedMoney(context, flags),
-    await receivableOf(context, receivable),
-  ]
+  const money = await typedMoney(context, flags)
+  const invoice = await receivableOf(context, receivable)
   const { creditor, documentName, isConfirmed } = invoice
   const debt = (name: string | undefined): string =>
     `the debt to ${creditor.name} for invoice ${receivable}${name === undefined ? '' : `, "${name}"`}`
@@ -295,10 +277,8 @@ export async function repayInvoice(
   receivable: number,
   flags: InvoiceFlags,
 ): Promise<number> {
-  const [money, invoice] = [
-    await typedMoney(context, flags),
-    await receivableOf(context, receivable),
-  ]
+  const money = await typedMoney(context, flags)
+  const invoice = await receivableOf(context, receivable)
   if (flags.rest === true && flags.inFull === true)
     throw new UsageError('--rest', 'it excludes --in-full')
   if (flags.overpay === true && flags.rest !== true)
@@ -328,7 +308,7 @@ export async function repayInvoice(
 function offerRepayment(
   context: MemberContext,
   { number: receivable, hasTerms }: Receivable,
-  money: ReturnType<typeof owedIn>,
+  money: Money | undefined,
   { overpay }: InvoiceFlags,
 ): Promise<number> {
   if (money === undefined)

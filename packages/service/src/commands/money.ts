@@ -21,16 +21,14 @@ import {
 } from './member-context.ts'
 import { perform } from './perform.ts'
 
-/** An amount and an asset as the user has typed them. */
-export interface TypedMoney {
+export interface Money {
   readonly amount: string
   readonly asset: string
-  readonly decimalMark?: DecimalMark | undefined
 }
 
-interface Money {
-  readonly amount: string
-  readonly asset: string
+/** An amount and an asset as the user has typed them. */
+export interface TypedMoney extends Money {
+  readonly decimalMark?: DecimalMark | undefined
 }
 
 /**

@@ -46,7 +46,7 @@ export interface Conclusion {
 /** Thrown to stop a command when one of its operations has not succeeded. */
 class Stopped extends Error {}
 
-const isOutage = (error: unknown): boolean => problemOf(error).code === 'SERVICE_UNAVAILABLE'
+export const isOutage = (error: unknown): boolean => problemOf(error).code === 'SERVICE_UNAVAILABLE'
 
 const mayTakeEffect = ({ outcome, state }: Operation): boolean =>
   state === 'succeeded' || outcome === 'unknown'
@@ -186,13 +186,15 @@ export async function perform(
       context.terminal.say(safe(`${text}: done. The same command continues after this step.`))
     if (last !== undefined) return reportUnsuccessful(context, last, REPEAT)
     if (!isOutage(error)) throw error
-    const problem = problemOf(error)
-    show(context, `The outcome is unknown (${problem.message}). ${REPEAT}`, {
-      outcome: 'unknown',
-      problem,
-    })
-    return EXIT_UNFINISHED
+    return reportOutage(context, problemOf(error), REPEAT)
   }
+}
+
+/** Prints that a write may or may not have reached the service, and returns the exit code for an unfinished command. */
+export function reportOutage(context: MemberContext, problem: Problem, advice: string): number {
+  const sentence = `The outcome is unknown (${problem.message}). ${advice}`
+  show(context, sentence, { outcome: 'unknown', problem })
+  return EXIT_UNFINISHED
 }
 
 /**

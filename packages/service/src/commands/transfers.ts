@@ -10,7 +10,7 @@ import { moneyText } from '../chain/amounts.ts'
 import { findGroup } from '../chain/group-names.ts'
 import { partyText } from '../chain/party-text.ts'
 import { REASONS, transferText } from '../chain/transfer-texts.ts'
-import { problemOf, refuse } from '../errors.ts'
+import { refuse } from '../errors.ts'
 import { LINK_ACCOUNT } from '../host.ts'
 import { partyName, safe } from '../text.ts'
 import {
@@ -23,7 +23,7 @@ import {
 } from './member-context.ts'
 import { moneyOf, type TypedMoney } from './money.ts'
 import { paymentOf, type TypedPayment } from './pay.ts'
-import { type Conclusion, EXIT_UNFINISHED, perform } from './perform.ts'
+import { type Conclusion, EXIT_UNFINISHED, isOutage, perform } from './perform.ts'
 
 const POLL_SECONDS = 2
 const ID = /^0x[0-9a-f]{64}$/
@@ -90,12 +90,9 @@ export async function unlinkAsset(
   typed: string,
   toGroup: string,
 ): Promise<number> {
-  const { client } = context
+  const { client, group } = context
   const { here, there } = await groupsOf(context, toGroup)
-  const { assetId: asset = '' } = await client.call('getAsset', {
-    group: context.group,
-    asset: typed,
-  })
+  const { assetId: asset = '' } = await client.call('getAsset', { group, asset: typed })
   return perform(context, ['unlinkAsset', asset, there?.number ?? toGroup], async (step) => {
     const other = String(there?.number ?? toGroup)
     const { terms } = await step('linkAsset', { asset, toGroup: other, limit: '0' })
@@ -104,11 +101,7 @@ export async function unlinkAsset(
       there?.mayWrite === true &&
       (await isLinked({ ...context, group: other }, otherAsset, here.name))
     )
-      await step(
-        'linkAsset',
-        { asset: otherAsset, toGroup: context.group, limit: '0' },
-        { group: other },
-      )
+      await step('linkAsset', { asset: otherAsset, toGroup: group, limit: '0' }, { group: other })
     return `Closed the link of ${terms.asset} between ${here.name} and ${terms.toGroup}. Transfers that have not begun there are returned.`
   })
 }
@@ -143,7 +136,7 @@ async function awaitEnd(context: MemberContext, id: string): Promise<Transfer> {
     if (line !== shown) terminal.status(line)
     shown = line
     transfer = await read().catch(async (error: unknown) => {
-      if (problemOf(error).code !== 'SERVICE_UNAVAILABLE') throw error
+      if (!isOutage(error)) throw error
       await sleep(timers, 1000 * POLL_SECONDS)
       return last
     })
@@ -209,24 +202,13 @@ export async function printTransfers(
   showList(context, page, {
     head: ['time', 'from', 'to', 'amount', 'state', 'reference'],
     empty: `${all ? 'The group' : 'This member'} has no transfer between groups yet.`,
-    cellsOf: ({
-      time,
-      from,
-      fromGroup,
-      to = '?',
-      toGroup,
-      amount,
-      asset,
-      state,
-      reason,
-      reference,
-    }) => [
-      timeText(time),
-      `${from} in ${fromGroup}`,
-      `${to} in ${toGroup}`,
-      moneyText(amount, asset),
+    cellsOf: ({ state, reason, ...one }) => [
+      timeText(one.time),
+      `${one.from} in ${one.fromGroup}`,
+      `${one.to ?? '?'} in ${one.toGroup}`,
+      moneyText(one.amount, one.asset),
       reason === undefined ? state : `${state}: ${REASONS[reason]}`,
-      reference ?? '',
+      one.reference ?? '',
     ],
   })
   for (const one of context.isJson ? [] : page.items.filter(({ state }) => state === 'waiting'))

@@ -37,7 +37,7 @@ export async function retireFormerAccounts(
 ): Promise<ReadonlySet<string>> {
   const groups = await emergency.groups()
   const successions: Successions = new Map()
-  for (const group of groups) await plan(successions, { emergency, group, former })
+  for (const group of groups) await plan(successions, emergency, group, former)
   const root = rootOf(await emergency.self())
   const mainFirst = [...successions].toSorted(
     ([, a], [, b]) => Number(b === MAIN) - Number(a === MAIN),
@@ -71,15 +71,9 @@ export async function retireFormerAccounts(
  */
 async function plan(
   successions: Successions,
-  {
-    emergency,
-    group,
-    former,
-  }: {
-    readonly emergency: Emergency
-    readonly group: Group
-    readonly former: FormerBackup | undefined
-  },
+  emergency: Emergency,
+  group: Group,
+  former: FormerBackup | undefined,
 ): Promise<void> {
   const { keys, suite, parties } = group
   const own = new Set(await parties.ownAddresses())

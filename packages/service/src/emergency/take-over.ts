@@ -53,11 +53,8 @@ export function takeOver(
             : 'this recovery file does not belong to a former root key of this member',
       })
     const wait = async (group: Group): Promise<void> => {
-      if (
-        !(await emergency.attempt(group, 'all accounts', () =>
-          untilPassed(emergency, group, roots),
-        ))
-      )
+      const work = () => untilPassed(emergency, group, roots)
+      if (!(await emergency.attempt(group, 'all accounts', work)))
         emergency.skipped.add(group.number)
     }
     await Promise.all((await emergency.groups()).map(wait))

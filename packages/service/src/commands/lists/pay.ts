@@ -13,9 +13,9 @@ import { problemOf, ServiceError } from '../../errors.ts'
 import { refusalIn } from '../../lists/refusal.ts'
 import { counted, safe } from '../../text.ts'
 import { requireAcceptedAuditor } from '../auditor.ts'
-import { type MemberContext, sayIssuers, show, signerOf } from '../member-context.ts'
+import { type MemberContext, sayIssuers, signerOf } from '../member-context.ts'
 import { numberOf } from '../numbers.ts'
-import { EXIT_UNFINISHED } from '../perform.ts'
+import { reportOutage } from '../perform.ts'
 import { followBatch, rowsOf, sayUnfinished } from './batches.ts'
 import { report, showCheck } from './report.ts'
 
@@ -68,14 +68,8 @@ export async function payList(context: MemberContext, options: ListOptions): Pro
     batch = await during(context, 'Storing the list …', stored)
   } catch (error) {
     const problem = problemOf(error)
-    if (problem.code === 'SERVICE_UNAVAILABLE') {
-      show(
-        context,
-        `The outcome is unknown (${problem.message}). Run the same command again; no row is paid twice.`,
-        { outcome: 'unknown', problem },
-      )
-      return EXIT_UNFINISHED
-    }
+    if (problem.code === 'SERVICE_UNAVAILABLE')
+      return reportOutage(context, problem, 'Run the same command again; no row is paid twice.')
     // The service has refused the file although the first check passed, perhaps because another payment list was stored in
     // between. Check the file again to get a detailed reason.
     const present = await checkFile()
