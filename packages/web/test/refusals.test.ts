@@ -5,27 +5,22 @@ import { serviceErrorGuide } from '../../service/src/error-guide.ts'
 import { explain, REFUSALS } from '../../service/src/refusals/reasons.ts'
 import { causeText, namesCommand } from '../src/app/parts/business/cause-text.ts'
 import { type Language, translatorOf } from '../src/app/state/translator.ts'
-import { zh as businessZh } from '../src/app/texts/business-zh.ts'
-import { en as businessEn } from '../src/app/texts/business.ts'
+import { BUSINESS_TEXTS } from '../src/app/texts/business.ts'
 import { CAUSE_TEXTS } from '../src/app/texts/causes.ts'
 import { codeText } from '../src/app/texts/code-causes.ts'
-import * as invoices from '../src/app/texts/invoices.ts'
-import { zh as listsZh } from '../src/app/texts/lists-zh.ts'
-import { en as listsEn } from '../src/app/texts/lists.ts'
-import * as statement from '../src/app/texts/statement.ts'
+import { INVOICE_PAGE_TEXTS } from '../src/app/texts/invoices.ts'
+import { LIST_PAGE_TEXTS } from '../src/app/texts/lists.ts'
+import { STATEMENT_TEXTS } from '../src/app/texts/statement.ts'
 
 const LANGUAGES = ['en', 'zh'] as const
-const TEXTS = {
-  en: { ...businessEn, ...invoices.en },
-  zh: { ...businessZh, ...invoices.zh },
-}
+const TEXTS = { ...BUSINESS_TEXTS, ...INVOICE_PAGE_TEXTS }
 
 const STOP_REASONS = (InvoiceStop as unknown as { shape: { reason: { options: string[] } } }).shape
   .reason.options
 
 const wordsIn = (language: Language): Parameters<typeof causeText>[0] => ({
   language,
-  b: translatorOf(TEXTS[language], language),
+  b: translatorOf(TEXTS, language),
   money: ({ amount = '' }) => amount,
   exactParty: (name) => name,
   list: (items) => items.join(),
@@ -69,14 +64,15 @@ describe.each(LANGUAGES)('in the language %s', (language) => {
   })
 
   it('has no unfit text on the pages of a clerk', () => {
-    const { backupLost: _ofOperators, ...texts } = {
-      ...TEXTS[language],
-      ...{ en: listsEn, zh: listsZh }[language],
-      ...{ en: statement.en, zh: statement.zh }[language],
-      example: '',
-    }
-    const causes = Object.values(CAUSE_TEXTS).map(([en, zh]) => ({ en, zh })[language])
-    expect([...Object.values(texts), ...causes].filter((one) => isUnfit(one, language))).toEqual([])
+    const {
+      backupLost: _ofOperators,
+      example: _ofFile,
+      ...texts
+    } = { ...TEXTS, ...LIST_PAGE_TEXTS, ...STATEMENT_TEXTS }
+    const all = [...Object.values(texts), ...Object.values(CAUSE_TEXTS)].map(
+      ([en, zh]) => ({ en, zh })[language],
+    )
+    expect(all.filter((one) => isUnfit(one, language))).toEqual([])
   })
 })
 

@@ -18,10 +18,13 @@ import { useLanguage, useText } from '../state/language.ts'
 import { useSession } from '../state/session.ts'
 import { translatorOf } from '../state/translator.ts'
 import { useAnswer } from '../state/use-answer.ts'
-import { en, zh } from '../texts/statement.ts'
+import { STATEMENT_TEXTS } from '../texts/statement.ts'
 
 const ROWS = 100
-const TRANSLATORS = { en: translatorOf(en, 'en'), zh: translatorOf(zh, 'zh') }
+const TRANSLATORS = {
+  en: translatorOf(STATEMENT_TEXTS, 'en'),
+  zh: translatorOf(STATEMENT_TEXTS, 'zh'),
+}
 
 const useStatementText = () => TRANSLATORS[useLanguage()]
 const isZero = (amount: string): boolean => !/[1-9]/.test(amount)

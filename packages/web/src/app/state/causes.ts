@@ -11,11 +11,6 @@ export interface Refusal extends Explanation {
   readonly invoice?: InvoiceStop | undefined
 }
 
-/** The text of each reason in both languages. The values of a refusal fill its `{names}`. */
-export type CauseTexts<TReason extends string> = Readonly<
-  Record<TReason, readonly [en: string, zh: string]>
->
-
 /** An answer of the service that refuses a request. */
 export class RefusalError extends BcosError {
   readonly refusal: Refusal

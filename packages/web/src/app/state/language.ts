@@ -1,51 +1,39 @@
 import { createContext } from 'preact'
 import { useContext } from 'preact/hooks'
-import * as access from '../texts/access.ts'
-import * as alliance from '../texts/alliance.ts'
-import * as audit from '../texts/audit.ts'
-import * as contracts from '../texts/contracts.ts'
-import * as documents from '../texts/documents.ts'
-import { en as sharedEn } from '../texts/en.ts'
-import * as inbox from '../texts/inbox.ts'
-import * as overview from '../texts/overview.ts'
-import * as sentences from '../texts/sentences.ts'
-import { zh as sharedZh } from '../texts/zh.ts'
+import { ACCESS_TEXTS } from '../texts/access.ts'
+import { ALLIANCE_TEXTS } from '../texts/alliance.ts'
+import { AUDIT_TEXTS } from '../texts/audit.ts'
+import { COMMON_TEXTS } from '../texts/common.ts'
+import { CONTRACT_TEXTS } from '../texts/contracts.ts'
+import { DOCUMENT_TEXTS } from '../texts/documents.ts'
+import { HIDDEN_TEXTS } from '../texts/hidden.ts'
+import { INBOX_TEXTS } from '../texts/inbox.ts'
+import { OVERVIEW_TEXTS } from '../texts/overview.ts'
+import { SENTENCE_TEXTS } from '../texts/sentences.ts'
 import { isText, readStored } from './storage.ts'
 import { type Language, type TextValues, translatorOf } from './translator.ts'
 
-const en = {
-  ...sharedEn,
-  ...access.en,
-  ...alliance.en,
-  ...audit.en,
-  ...contracts.en,
-  ...documents.en,
-  ...inbox.en,
-  ...overview.en,
-  ...sentences.en,
-}
-const zh = {
-  ...sharedZh,
-  ...access.zh,
-  ...alliance.zh,
-  ...audit.zh,
-  ...contracts.zh,
-  ...documents.zh,
-  ...inbox.zh,
-  ...overview.zh,
-  ...sentences.zh,
+const TEXTS = {
+  ...COMMON_TEXTS,
+  ...HIDDEN_TEXTS,
+  ...ACCESS_TEXTS,
+  ...ALLIANCE_TEXTS,
+  ...AUDIT_TEXTS,
+  ...CONTRACT_TEXTS,
+  ...DOCUMENT_TEXTS,
+  ...INBOX_TEXTS,
+  ...OVERVIEW_TEXTS,
+  ...SENTENCE_TEXTS,
 }
 
 export type { Language }
-export type TextName = keyof typeof en
+export type TextName = keyof typeof TEXTS
 
 /** The text of a name. Words in braces are replaced by values. */
 export type Translate = (name: TextName, values?: TextValues) => string
 
-const TEXTS: Readonly<Record<Language, Readonly<Record<TextName, string>>>> = { en, zh }
-
 export function translator(language: Language): Translate {
-  return translatorOf(TEXTS[language], language)
+  return translatorOf(TEXTS, language)
 }
 
 /** The choice of the user, or the language of the browser. */

@@ -1,33 +1,33 @@
 import type { PhraseName } from '@bcos-ts/alliance/internal'
 
 /** Texts of the inbox. */
-export const en = {
-  inbox: 'Inbox',
-  moreFrom: 'More proposals of {names} appear when these are decided.',
-  openInbox: 'Open the inbox',
-  outcomeAgreed: 'All sealers have approved. It is switched on when the other nodes have signed.',
-  outcomeCounted: '{n} of {needed} votes. The others find it in their inbox.',
-  outcomeDecided: 'It is decided.',
-  outcomeDeclined: 'Declined.',
-  outcomeNeedsFile:
+export const INBOX_TEXTS = {
+  inbox: ['Inbox', '待办'],
+  moreFrom: [
+    'More proposals of {names} appear when these are decided.',
+    '处理完这些事项后，会显示 {names} 的其他提议。',
+  ],
+  openInbox: ['Open the inbox', '打开待办'],
+  outcomeAgreed: [
+    'All sealers have approved. It is switched on when the other nodes have signed.',
+    '全体共识成员已批准。其他节点签名后即启用。',
+  ],
+  outcomeCounted: [
+    '{n} of {needed} votes. The others find it in their inbox.',
+    '已有 {n}/{needed} 票。其他成员会在各自的待办中看到该事项。',
+  ],
+  outcomeDecided: ['It is decided.', '已表决完成。'],
+  outcomeDeclined: ['Declined.', '已拒绝。'],
+  outcomeNeedsFile: [
     'This is not in force yet. It needs your recovery file: on the machine of this organisation, "bcos-ts alliance trustee" shows the next step.',
-  votesUnread: 'Votes in {group} may be missing: {reason}',
-  waitingDecisions: 'Needs a decision: {n}',
-}
-
-export const zh: Readonly<Record<keyof typeof en, string>> = {
-  inbox: '待办',
-  moreFrom: '处理完这些事项后，会显示 {names} 的其他提议。',
-  openInbox: '打开待办',
-  outcomeAgreed: '全体共识成员已批准。其他节点签名后即启用。',
-  outcomeCounted: '已有 {n}/{needed} 票。其他成员会在各自的待办中看到该事项。',
-  outcomeDecided: '已表决完成。',
-  outcomeDeclined: '已拒绝。',
-  outcomeNeedsFile:
     '此更改尚未生效，还需要恢复文件：请在本机构的机器上运行 “bcos-ts alliance trustee” 查看下一步。',
-  votesUnread: '{group} 中的投票可能未全部列出：{reason}',
-  waitingDecisions: '待办事项：{n} 项',
-}
+  ],
+  votesUnread: [
+    'Votes in {group} may be missing: {reason}',
+    '{group} 中的投票可能未全部列出：{reason}',
+  ],
+  waitingDecisions: ['Needs a decision: {n}', '待办事项：{n} 项'],
+} as const
 
 /** The English phrases are in `@bcos-ts/alliance`. Each translation has the same values. */
 export const PHRASES_ZH: Readonly<Record<PhraseName, string>> = {

@@ -3,7 +3,7 @@
  * @module
  */
 import type { InvoiceReason } from '@bcos-ts/service/internal'
-import type { CauseTexts } from '../state/causes.ts'
+import type { Texts } from '../state/translator.ts'
 
 const OTHER_AMOUNT = [
   'This differs from the amount of the invoice. Reload the page, and read the invoice again.',
@@ -35,7 +35,7 @@ const SOLD = [
   '发票在还款过程中被转让，未支付任何款项。请在五分钟后资金解锁时重新还款。',
 ] as const
 
-export const INVOICE_TEXTS: CauseTexts<InvoiceReason> = {
+export const INVOICE_TEXTS: Texts<InvoiceReason> = {
   roundedNumber: [
     'A spreadsheet has rounded the number “{number}”. Copy it from the invoice.',
     '号码“{number}”已被电子表格舍入。请从发票上复制。',

@@ -3,7 +3,7 @@
  * @module
  */
 import type { ListReason } from '@bcos-ts/service/internal'
-import type { CauseTexts } from '../state/causes.ts'
+import type { Texts } from '../state/translator.ts'
 
 const SAVE_AS = [
   'Save the file as “CSV UTF-8”, or as .xlsx without a password.',
@@ -131,7 +131,7 @@ const FIELD_TEXTS = {
 
 export const needsRareField = (reason = ''): boolean => Object.hasOwn(FIELD_TEXTS, reason)
 
-export const LIST_TEXTS: CauseTexts<ListReason> = {
+export const LIST_TEXTS: Texts<ListReason> = {
   ...FIELD_TEXTS,
   unknownEncoding: OTHER_ENCODING,
   needlessEncoding: OTHER_ENCODING,

@@ -3,7 +3,7 @@
  * @module
  */
 import type { PaymentReason } from '@bcos-ts/service/internal'
-import type { CauseTexts } from '../state/causes.ts'
+import type { Texts } from '../state/translator.ts'
 
 /** The reasons of the texts that refuse nothing. */
 type Notice =
@@ -40,7 +40,7 @@ const OPERATOR = [
   '未能完成，请联系运维人员。',
 ] as const
 
-export const PAYMENT_TEXTS: CauseTexts<PaymentReason | Notice> = {
+export const PAYMENT_TEXTS: Texts<PaymentReason | Notice> = {
   otherRelease: [
     'The upgrade of this organisation is not finished. Ask your operator to restart it.',
     '本机构的升级尚未完成，请联系运维人员重启。',

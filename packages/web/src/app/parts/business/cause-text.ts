@@ -6,13 +6,16 @@ import type { InvoiceStop } from '@bcos-ts/service/internal'
 import { isPositive } from '../../state/amounts.ts'
 import { type Refusal } from '../../state/causes.ts'
 import { type Language, type TextValues, translatorOf } from '../../state/translator.ts'
-import type { en as business } from '../../texts/business.ts'
+import type { BUSINESS_TEXTS } from '../../texts/business.ts'
 import { CAUSE_TEXTS } from '../../texts/causes.ts'
-import { en } from '../../texts/invoices.ts'
+import { INVOICE_PAGE_TEXTS } from '../../texts/invoices.ts'
 
 interface StopWords {
   readonly language: Language
-  readonly b: (name: keyof typeof en | keyof typeof business, values?: TextValues) => string
+  readonly b: (
+    name: keyof typeof INVOICE_PAGE_TEXTS | keyof typeof BUSINESS_TEXTS,
+    values?: TextValues,
+  ) => string
   readonly money: (terms: Pick<InvoiceStop, 'amount' | 'asset'>) => string
   readonly exactParty: (name: string) => string
   readonly list: (items: readonly string[]) => string
@@ -46,8 +49,9 @@ function stopText({ b, money, exactParty, list, language }: StopWords, stop: Inv
 /** `undefined` for a cause that the pages do not know. */
 export function causeText(words: StopWords, refusal: Refusal): string | undefined {
   const { invoice, reason, values } = refusal
-  if (invoice !== undefined && `stop_${invoice.reason}` in en) return stopText(words, invoice)
+  if (invoice !== undefined && `stop_${invoice.reason}` in INVOICE_PAGE_TEXTS)
+    return stopText(words, invoice)
   const { language } = words
   const texts = Object.entries(CAUSE_TEXTS).find(([one]) => one === reason)?.[1]
-  return texts && translatorOf({ en: texts[0], zh: texts[1] }, language)(language, values)
+  return texts && translatorOf({ texts }, language)('texts', values)
 }

@@ -3,7 +3,7 @@ import type { Asset, Receivable, Terms } from '@bcos-ts/service/internal'
 import type { ComponentChild } from 'preact'
 import type { Draft } from '../../net/orders.ts'
 import { useService } from '../../state/service.ts'
-import { en as invoiceTexts } from '../../texts/invoices.ts'
+import { INVOICE_PAGE_TEXTS } from '../../texts/invoices.ts'
 import { cut } from '../chain-lists.tsx'
 import { Facts } from '../layout.tsx'
 import { AuditorNotice } from './cause.tsx'
@@ -155,7 +155,7 @@ function noteOf({ kind, terms }: Draft): BusinessText | undefined {
 const noticesOf = (terms: Terms, asset: Asset | undefined) =>
   terms.batch?.totals ?? [terms.notice === undefined && asset ? asset : terms]
 
-const isWarning = (name: string): name is Warning => Object.hasOwn(invoiceTexts, name)
+const isWarning = (name: string): name is Warning => Object.hasOwn(INVOICE_PAGE_TEXTS, name)
 
 /** A choice in the terms is shown as a warning if it has a text `warn_CHOICE`. */
 const warningsOf = (terms: Terms): readonly Warning[] =>

@@ -17,18 +17,15 @@ import { type Language, type Translate, useLanguage } from '../../state/language
 import { displayNameOf } from '../../state/names.ts'
 import { COMMAND_USER } from '../../state/session.ts'
 import { translatorOf } from '../../state/translator.ts'
-import { zh } from '../../texts/business-zh.ts'
-import { en } from '../../texts/business.ts'
-import * as invoices from '../../texts/invoices.ts'
+import { BUSINESS_TEXTS } from '../../texts/business.ts'
+import { INVOICE_PAGE_TEXTS } from '../../texts/invoices.ts'
 import { cut } from '../chain-lists.tsx'
 import { shortText } from '../references.tsx'
 
-export type BusinessText = keyof typeof en | keyof typeof invoices.en
+const TEXTS = { ...BUSINESS_TEXTS, ...INVOICE_PAGE_TEXTS }
+export type BusinessText = keyof typeof TEXTS
 
-const TRANSLATORS = {
-  en: translatorOf({ ...en, ...invoices.en }, 'en'),
-  zh: translatorOf({ ...zh, ...invoices.zh }, 'zh'),
-}
+const TRANSLATORS = { en: translatorOf(TEXTS, 'en'), zh: translatorOf(TEXTS, 'zh') }
 const isAddress = (name: string): boolean => /^0x[0-9a-f]{40}$/.test(name)
 
 export interface Words {

@@ -5,12 +5,14 @@
 import type { ListCheck } from '@bcos-ts/service/internal'
 import type { Refusal } from '../../state/causes.ts'
 import { type Language, translatorOf } from '../../state/translator.ts'
-import { zh } from '../../texts/lists-zh.ts'
-import { en } from '../../texts/lists.ts'
+import { LIST_PAGE_TEXTS } from '../../texts/lists.ts'
 
-export type ListText = keyof typeof en
+export type ListText = keyof typeof LIST_PAGE_TEXTS
 
-export const TRANSLATORS = { en: translatorOf(en, 'en'), zh: translatorOf(zh, 'zh') }
+export const TRANSLATORS = {
+  en: translatorOf(LIST_PAGE_TEXTS, 'en'),
+  zh: translatorOf(LIST_PAGE_TEXTS, 'zh'),
+}
 export const ROLES = ['receiver', 'amount', 'asset', 'reference', 'serial', 'invoice'] as const
 
 /** The sentences that say how a file was read. */
