@@ -121,7 +121,7 @@ const GUIDE = {
     evidence:
       'Thrown before a deployment is sent, with the file and the line. In bytecode, the client finds a sum, a comparison, or a number such as 86400.',
     remedy:
-      'Use `block.timestamp / 1000` wherever it meets seconds, also in imported files, and then add the line `// block.timestamp counts milliseconds` to the file of the contract. For correct code of another compiler, set `countsMilliseconds` to `true` in its artifact or in the options of `Contract.deploy`. Or use a group with the extension `ethereum`.',
+      'Use `block.timestamp / 1000` wherever it meets seconds, and then add the line `// block.timestamp counts milliseconds` to that file. Pass an imported library only milliseconds, and end the line in your own file with `, also in imports`. For correct code of another compiler, set `countsMilliseconds` to `true` in its artifact or in the options of `Contract.deploy`. Or use a group with the extension `ethereum`.',
   },
   SDK_OTHER_SUITE: {
     cause:

@@ -364,6 +364,16 @@ async function clear(number?: string): Promise<void> {
 }
 
 describe('a confirmed invoice is owed in full', () => {
+  it.each(['open', 'repaid'] as const)(
+    'so its copy takes no rest while it is %s',
+    async (state) => {
+      const { number } = await invoiceThatIs(state)
+      const { receivable } = await arrived({ number, asset: 'cny' })
+      const rest = { receivable, amount: '500', asset: 'cny', isRepayment: true }
+      await expect(write(buyer, 'makeOffer', rest)).rejects.toThrow('Reject this copy')
+    },
+  )
+
   it('so a part stops the confirmation, and the rest ends the invoice without one', async () => {
     const invoice = await arrived({ asset: 'cny' })
     expect(await confirmationOf(invoice)).toBe('goes on')
@@ -513,6 +523,25 @@ describe('a prepayment that no invoice has claimed', () => {
     expect(await confirmationOf(next)).toBe('goes on')
   })
 
+  it('counts for no later invoice with its number once it is cleared', async () => {
+    const invoice = newInvoice()
+    await payByField(invoice, { amount: '200' })
+    await clear(invoice.number)
+    await arrive(invoice, 'unconfirmed')
+    expect(await confirmationOf(invoice)).toBe('goes on')
+  })
+
+  it('is not cleared while its correction, from which it may be deducted, is open', async () => {
+    const invoice = await invoiceThatIs('partlyPaid')
+    await write(seller, 'cancelReceivable', { receivable: invoice.receivable })
+    const correction = await arrived({})
+    await payByField(correction, { amount: String(correction.amount - 400) })
+    await expect(clear(invoice.number)).rejects.toThrow('may be deducted')
+    await write(buyer, 'rejectReceivable', { receivable: correction.receivable })
+    for (const { number } of [invoice, correction]) await clear(number)
+    expect(await prepaid()).not.toContain(invoice.number)
+  })
+
   it('is all that can be cleared', async () => {
     const { id } = await payByField(await arrived({}), { amount: '5' })
     await expect(buyer.call('clearPrepayment', { group, id }, { key: id })).rejects.toThrow(
@@ -578,7 +607,8 @@ describe('a request that waits for approval', () => {
     const { id } = await as(0).call('pay', request, { key: invoiceNumber })
     await as(1).call('approveOperation', { group, id, wait: 60 }, { key: id, ...known })
     const clearAs = (by: ServiceClient) => by.call('clearPrepayment', { group, id }, { key: id })
-    for (const by of [buyer, as(0), as(0)]) await expect(clearAs(by)).rejects.toThrow('two people')
+    await expect(clearAs(buyer)).rejects.toThrow('only these users decide')
+    for (const by of [as(0), as(0)]) await expect(clearAs(by)).rejects.toThrow('two people')
     expect(await prepaid()).toContain(invoiceNumber)
     await clearAs(as(1))
     expect(await prepaid()).not.toContain(invoiceNumber)

@@ -10,13 +10,8 @@ import type { ContractOutput } from './output.ts'
 import type { PublishedSource } from './published-source.ts'
 import { outlineOf } from './scan.ts'
 import { OTHER_HASH, sm3Source } from './sm3-source.ts'
-import {
-  countsMilliseconds,
-  mayReadTime,
-  type ParsedSource,
-  type SyntaxNode,
-  timeUnitFinder,
-} from './time-units.ts'
+import type { SyntaxNode } from './syntax-tree.ts'
+import { countsMilliseconds, mayReadTime, type ParsedSource, timeUnitFinder } from './time-units.ts'
 import { satisfiesPragma } from './versions.ts'
 
 interface CompilerOutput {
@@ -181,7 +176,8 @@ function toContract(
     code: maker.toCode(unit, output),
     ...(source && { source }),
     ...(timeUnit !== undefined && { timeUnit }),
-    ...(countsMilliseconds(maker.sources.get(unit) ?? '') && { countsMilliseconds: true }),
+    ...(timeUnit === undefined &&
+      countsMilliseconds(maker.sources.get(unit) ?? '') && { countsMilliseconds: true }),
     ...(libraries.length > 0 && { libraries }),
     ...(errors.length > 0 && { errors }),
   }

@@ -1,6 +1,14 @@
 // @module-tag system
-import { describe, expect, it } from 'vitest'
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { timeInCode } from '@bcos-ts/protocol/internal/abi'
+import { afterAll, describe, expect, it } from 'vitest'
 import { compileContract } from './compile.ts'
+import { sourcesOfFile } from './source-reader.ts'
+
+const folder = mkdtempSync(join(tmpdir(), 'bcos-ts-time-'))
+afterAll(() => rmSync(folder, { recursive: true }))
 
 const MARKER = '// block.timestamp counts milliseconds'
 const READS = 'uint public at = block.timestamp;'
@@ -58,6 +66,12 @@ describe.each(['0.4.25', '0.5.2', '0.6.10', '^0.8.0'])('Solidity %s', (version) 
       '1 hours in A.sol:2',
     ],
     [
+      'the base of a contract with the marker',
+      `${MARKER}\ncontract A is B {}`,
+      `contract B { ${LOCK} }`,
+      '1 hours in B.sol:2',
+    ],
+    [
       'a contract with the marker in a text',
       `contract A { ${LOCK} string s = "${MARKER}"; }`,
       '',
@@ -74,9 +88,16 @@ describe.each(['0.4.25', '0.5.2', '0.6.10', '^0.8.0'])('Solidity %s', (version) 
     'function f(uint at) public view { uint t = uint64(block.timestamp); require(t > at); }',
     'function f(uint at) public view { uint t; t = block.timestamp; require(t > at); }',
     'function f(uint at) public view { require(time() > at); } function time() public view returns (uint) { return block.timestamp; }',
-    'function f() public view returns (uint) { return vested(block.timestamp); } function vested(uint t) internal pure returns (uint) { return t; }',
+    'function f() public view returns (uint) { return vested(block.timestamp); } function vested(uint t) internal pure returns (uint) { return t - 5; }',
+    'uint last; function f() public { uint before = last; last = block.timestamp; require(last >= before + 60); }',
+    'struct S { uint n; uint at; } mapping(uint => S) all; function f() public { all[1] = S(1, block.timestamp); } function g(uint d) public view returns (uint) { return all[1].at + d; }',
+    'uint[] all; function f(uint d) public returns (bool) { all.push(block.timestamp); return all[0] < d; }',
+    'function f(uint d) public view returns (bool) { return time() < d; } function time() internal view returns (uint t) { t = block.timestamp; }',
+    'using L for uint; function f(uint d) public view returns (uint) { return block.timestamp.add(d); }',
   ])('reports a calculation with the time: %s', (body) => {
-    expect(timeUnitOf(version, `contract A { ${body} }`)).toBe(
+    const math =
+      'library L { function add(uint a, uint b) internal pure returns (uint) { return a + b; } }'
+    expect(timeUnitOf(version, `contract A { ${body} }`, math)).toBe(
       'an operand of block.timestamp in A.sol:2 probably',
     )
   })
@@ -89,6 +110,16 @@ describe.each(['0.4.25', '0.5.2', '0.6.10', '^0.8.0'])('Solidity %s', (version) 
           uint t = block.timestamp; all.push(S(t)); times.push(t); at[n] = uint64(block.timestamp); last = t; emit E(block.timestamp);
           return (t, keccak256(abi.encodePacked(block.timestamp))); } }`,
       '',
+    ],
+    [
+      'a contract that passes the time on',
+      `contract A { struct S { uint n; uint at; } S s; mapping(uint => uint) at;
+        function f(B b, uint n) public { require(at[n] == 0 && !(at[n] > 0)); b.set(int(block.timestamp)); new B(block.timestamp);
+          keep(n, time()); text(block.timestamp); s = S({ at: block.timestamp, n: n }); s.n += 1; }
+        function time() internal view returns (uint) { return block.timestamp; }
+        function keep(uint n, uint t) internal { at[n + 1] = t; }
+        function text(uint t) internal pure returns (bytes memory) { return new bytes(t - 1); } }`,
+      'contract B { int t; constructor(uint at) public {} function set(int at) public { t = at; } }',
     ],
     [
       'a contract that divides the time',
@@ -111,7 +142,16 @@ describe.each(['0.4.25', '0.5.2', '0.6.10', '^0.8.0'])('Solidity %s', (version) 
       `contract A { ${READS} function f(B b) public { b.g(); } }`,
       'contract B { uint d; function g() public { d = 1 days; } }',
     ],
-    ['a file with the marker', `${MARKER}\ncontract A is B {}`, `contract B { ${LOCK} }`],
+    [
+      'a file with the marker',
+      `${MARKER}\ncontract A is B { ${LOCK} uint d = 1 days; }`,
+      'contract B { uint t = block.timestamp; }',
+    ],
+    [
+      'a file with the marker of imports',
+      `${MARKER}, also in imports\ncontract A is B {}`,
+      `contract B { ${LOCK} }`,
+    ],
     [
       'a base that reads the time under the marker',
       'contract A is B { uint d = 1 days; }',
@@ -156,4 +196,24 @@ it.each([
 
 it('a contract for a national chain has its time unit too', () => {
   expect(timeUnitOf('^0.8.0', `contract A { ${LOCK} }`, '', 'guomi')).toBe('1 hours in A.sol:2')
+})
+
+it.each([
+  ['', /VestingWallet\.sol/],
+  [MARKER, /VestingWallet\.sol/],
+  [`${MARKER}, also in imports`, /^$/],
+])('the comment "%s" above a contract of OpenZeppelin', async (comment, place) => {
+  const file = join(folder, 'A.sol')
+  const text = `pragma solidity ^0.8.20; ${comment}
+    import "@openzeppelin/contracts/finance/VestingWallet.sol";
+    contract A is VestingWallet { constructor(uint64 at) VestingWallet(msg.sender, at, at) {} }`
+  writeFileSync(file, text)
+  const {
+    timeUnit = '',
+    countsMilliseconds,
+    code,
+  } = compileContract({ ...(await sourcesOfFile(file, folder)), contract: 'A' })
+  expect(timeUnit).toMatch(place)
+  expect(countsMilliseconds).toBe(timeUnit === '' || undefined)
+  expect(timeInCode(code)?.isCalculated).toBe(true)
 })

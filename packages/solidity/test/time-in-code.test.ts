@@ -41,6 +41,10 @@ describe.each(['0.4.25', '0.6.10', '^0.8.0'])('Solidity %s', (version) => {
     [returning('block.timestamp + n'), true],
     [returning('n - block.timestamp'), true],
     [
+      `function g(uint t, uint n) internal view returns (uint) { require(msg.sender != address(this)); return t + n; } ${returning('g(block.timestamp, n)')}`,
+      true,
+    ],
+    [
       `function g(uint t, uint n) internal pure returns (bool) { return t < n; } ${returning('g(block.timestamp, n) ? 1 : 2')}`,
       true,
     ],

@@ -12,6 +12,7 @@ export const MILLISECONDS_MARK: Uint8Array = /* @__PURE__ */ utf8(
 
 const TIMESTAMP = 0x42
 const JUMP = 0x56
+const JUMPI = 0x57
 const JUMPDEST = 0x5b
 const PUSH0 = 0x5f
 const PUSH4 = 0x63
@@ -25,18 +26,26 @@ const ENDS: ReadonlySet<number> = /* @__PURE__ */ new Set([0x00, JUMP, RETURN, 0
 /** ADD, SUB, LT, GT, SLT and SGT, whose two operands need the same unit. */
 const SAME_UNIT: ReadonlySet<number> = /* @__PURE__ */ new Set([0x01, 0x03, 0x10, 0x11, 0x12, 0x13])
 const AND = 0x16
-/** ISZERO, NOT, CALLDATALOAD, MLOAD and SLOAD. */
-const ONE_OPERAND: ReadonlySet<number> = /* @__PURE__ */ new Set([0x15, 0x19, 0x35, 0x51, 0x54])
-/** POP, MSTORE, SSTORE and JUMPI, with the number of values that each takes. */
-const WITHOUT_RESULT: Readonly<Record<number, number>> = { 0x50: 1, 0x52: 2, 0x55: 2, 0x57: 2 }
+/** ISZERO, NOT, BALANCE, CALLDATALOAD, MLOAD and SLOAD. */
+const ONE_OPERAND: ReadonlySet<number> = /* @__PURE__ */ new Set([
+  0x15, 0x19, 0x31, 0x35, 0x51, 0x54,
+])
+/** POP, MSTORE and SSTORE, with the number of values that each takes. */
+const WITHOUT_RESULT: Readonly<Record<number, number>> = { 0x50: 1, 0x52: 2, 0x55: 2 }
 const KECCAK256 = 0x20
-const CALLER = 0x33
+/** ADDRESS, ORIGIN, CALLER, CALLVALUE, CALLDATASIZE, NUMBER and SELFBALANCE. */
+const NO_OPERAND: ReadonlySet<number> = /* @__PURE__ */ new Set([
+  0x30, 0x32, 0x33, 0x34, 0x36, 0x43, 0x47,
+])
 
 /** Solidity puts the operands of a simple expression at most this many instructions apart. */
 const NEAR = 4
 const CODE_BYTES_MAX = 262_144
 const READS_MAX = 256
-const STEPS_MAX = 100
+/** Instructions that are followed from one TIMESTAMP, and from all together. */
+const STEPS_MAX = { one: 1000, all: 20_000 }
+/** Values of the stack that are assumed below the time. */
+const DEPTH = 32
 
 const MINUTE = 60
 const HOUR = 3600
@@ -92,31 +101,38 @@ function move(stack: Stack, opcode: number, constant: number): boolean {
     stack.push(...stack.splice(SWAP1 - opcode - 1, 1, stack.pop()))
   else if (opcode in WITHOUT_RESULT) stack.splice(-WITHOUT_RESULT[opcode]!)
   else if (ONE_OPERAND.has(opcode)) stack.splice(-1, 1, undefined)
-  else if (opcode === CALLER) stack.push(undefined)
+  else if (NO_OPERAND.has(opcode)) stack.push(undefined)
   else if (opcode === TIMESTAMP) stack.push('time')
   else return opcode === JUMPDEST
   return true
 }
 
-/** Follows the code from an instruction, and tells whether the time is added to, or compared with, another value. */
-function isCalculatedWith(code: Uint8Array, from: number, start: number): boolean {
-  const stack: Stack = Array.from<undefined>({ length: STEPS_MAX })
-  let at = from
-  for (let step = 0; step < STEPS_MAX; step++) {
+/** Applies an instruction with two operands. Returns true if it calculates with the time. */
+function calculate(stack: Stack, opcode: number): boolean {
+  const operands = stack.splice(-2)
+  const hasTime = operands.includes('time')
+  // A mask converts the time, or the target of a jump, to a smaller type.
+  const masked = hasTime ? 'time' : operands.find((one) => one !== 0xff_ff_ff_ff)
+  stack.push(opcode === AND ? masked : undefined)
+  return hasTime && SAME_UNIT.has(opcode) && !operands.some(fitsMilliseconds)
+}
+
+/** Follows each path from an instruction, and tells whether the time is added to, or compared with, another value. */
+function isCalculatedWith(code: Uint8Array, from: number, start: number, steps: number): boolean {
+  const paths: [at: number, stack: Stack][] = [[from, Array.from<undefined>({ length: DEPTH })]]
+  for (let step = 0; step < steps && paths.length > 0; step++) {
+    const [at, stack] = paths.shift()!
     const opcode = code[at] ?? 0
-    if (opcode === JUMP) {
-      const target = stack.pop()
-      if (typeof target !== 'number' || code[start + target] !== JUMPDEST) return false
-      at = start + target
+    if (opcode === JUMP || opcode === JUMPI) {
+      const target = start + Number(stack.splice(JUMP - opcode - 1).at(-1))
+      if (!stack.includes('time')) continue
+      if (code[target] === JUMPDEST) paths.push([target, [...stack]])
+      if (opcode === JUMP) continue
     } else if (!move(stack, opcode, constantAt(code, at))) {
-      if (opcode === 0 || opcode > KECCAK256) return false
-      const operands = stack.splice(-2)
-      const hasTime = operands.includes('time')
-      if (hasTime && SAME_UNIT.has(opcode) && !operands.some(fitsMilliseconds)) return true
-      // A mask converts the time to a smaller type.
-      stack.push(hasTime && opcode === AND ? 'time' : undefined)
+      if (opcode === 0 || opcode > KECCAK256) continue
+      if (calculate(stack, opcode)) return true
     }
-    at += lengthOf(opcode)
+    paths.push([at + lengthOf(opcode), stack])
   }
   return false
 }
@@ -157,10 +173,12 @@ export function timeInCode(code: Uint8Array): TimeInCode | undefined {
     isCalculated: reads.some((i) => {
       // The other operand can be a constant that comes first.
       const at = offsets[i > 0 && lengthOf(code[offsets[i - 1]!]!) > 1 ? i - 1 : i]!
+      const start = starts.findLast((one) => one <= at)!
       return isCalculatedWith(
         code,
         at,
-        starts.findLast((start) => start <= at)!,
+        start,
+        Math.min(STEPS_MAX.one, STEPS_MAX.all / reads.length),
       )
     }),
     seconds: durations

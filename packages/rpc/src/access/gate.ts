@@ -111,7 +111,10 @@ export class Gate {
     if (token === undefined) {
       return access.anonymous.methods.length > 0 || isHealthCheck
         ? this.#visitorOf({ ...access.anonymous, client })
-        : new Refusal(401, 'send a token as "Authorization: Bearer …", or add ?token=… to the URL')
+        : new Refusal(
+            401,
+            'send a token as "Authorization: Bearer …", or add ?token=… to the URL. The operator makes one with "bcos-ts token create"',
+          )
     }
     if (isSame(token, localToken) || isSame(token, management?.token))
       return { client: 'operator', hasToken: true }

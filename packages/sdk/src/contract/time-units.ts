@@ -19,7 +19,8 @@ class TimeUnitError extends SdkError<
     super(
       'SDK_TIME_UNIT',
       `${name} is not deployed: ${timeUnit} counts seconds, but block.timestamp counts milliseconds in this group, so the time would pass 1000 times too fast. ` +
-        `Use block.timestamp / 1000 wherever it meets seconds, and then add the line "// block.timestamp counts milliseconds" to the file of ${name}. ` +
+        `Use block.timestamp / 1000 wherever it meets seconds, and then add the line "// block.timestamp counts milliseconds" to that file. ` +
+        `An imported library counts what it is given: pass it only milliseconds, and add "// block.timestamp counts milliseconds, also in imports" to the file of ${name}. ` +
         'For correct code of another compiler, set "countsMilliseconds": true in its artifact or in the options of Contract.deploy. ' +
         'Or use a group with the extension ethereum, such as that of "bcos-ts dev --ethereum"',
       { details: { name, timeUnit } },

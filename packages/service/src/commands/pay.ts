@@ -73,13 +73,20 @@ async function invoiceText(context: MemberContext, { terms }: Operation): Promis
       : ` The ${name} has not arrived, so this counts as its prepayment.`
   // The payment has succeeded, so failing to read the open amount must not fail the command.
   const invoice = await receivableOf(context, receivable).catch(() => {})
-  if (invoice?.state !== 'confirmed' && invoice?.state !== 'unconfirmed') return ''
-  const { openAmount = '', waitingAmount = '', asset } = invoice
+  return invoice?.state === 'confirmed' || invoice?.state === 'unconfirmed'
+    ? restText(name, invoice)
+    : ''
+}
+
+/** Says what is left of an open invoice after a payment, and how it ends. */
+function restText(name: string, invoice: Receivable): string {
+  const { number: receivable, openAmount = '', waitingAmount = '', asset } = invoice
   if (/[1-9]/.test(openAmount))
     return ` Of ${name}, ${moneyText(openAmount, asset)} stay open${mentionsText(invoice)}. ${invoice.assetId?.startsWith('hidden:') ? `To end it, offer its last part with "bcos-ts invoice repay ${receivable} AMOUNT ASSET --rest".` : ''}`.trimEnd()
-  return /[1-9]/.test(waitingAmount)
-    ? ` The rest of ${name} is on its way.`
-    : ` Nothing is left of ${name}. Its claim ends when the owner runs "bcos-ts invoice cancel ${receivable}".`
+  if (/[1-9]/.test(waitingAmount)) return ` The rest of ${name} is on its way.`
+  return invoice.isConfirmed
+    ? ` Nothing is left of ${name}. Its claim ends when the owner runs "bcos-ts invoice cancel ${receivable}".`
+    : ` Nothing is left of ${name}. End it with "bcos-ts invoice reject ${receivable}".`
 }
 
 /**

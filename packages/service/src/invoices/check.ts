@@ -19,7 +19,7 @@ import {
 } from '../chain/invoice-numbers.ts'
 import { type FreeText, matcherOf, receivablesWith } from '../chain/number-index.ts'
 import { refuse } from '../errors.ts'
-import { debtsNamedIn, findDebt, membersOf, ownDebts } from './debts.ts'
+import { debtsNamedIn, debtsWithNumber, findDebt, membersOf, ownDebts } from './debts.ts'
 import { invoiceWithRest } from './prepayments.ts'
 import { findRecord, type InvoiceRecord, isAhead, recordOf } from './record.ts'
 import { stop } from './stops.ts'
@@ -257,9 +257,10 @@ async function assertNotPrepaid(
  */
 export async function assertWithinOpenAmount(scope: ActionScope, ending: Terms): Promise<void> {
   const isRest = ending.isRepayment === true
-  if (ending.paysInFull === true || ending.allowsOverpayment === true) return
   const invoice = await findDebt(scope, ending.receivable ?? 0)
   if (invoice === undefined || invoice.ending !== undefined) return
+  if (!invoice.isConfirmed) await assertNoCopy(scope, invoice)
+  if (ending.paysInFull === true || ending.allowsOverpayment === true) return
   const record = await recordOf(scope, invoice)
   // If this member has an open offer to pay the invoice's remainder, refuse a full repayment, because the invoice's owner
   // may still accept that offer.
@@ -268,6 +269,20 @@ export async function assertWithinOpenAmount(scope: ActionScope, ending: Terms):
   if (offers.length === 0 && !exceeds(record, invoice, units)) return
   if (isRest) stop('overpaid', { ...record, endings: [] }, 'allowsOverpayment')
   stop('paidBefore', { ...record, endings: offers }, 'paysInFull')
+}
+
+/** The rest of an invoice needs no confirmation, so it must refuse a copy of a confirmed invoice, as a confirmation does. */
+async function assertNoCopy(scope: ActionScope, invoice: Debt): Promise<void> {
+  const memberOf = await membersOf(scope)
+  const { address } = invoice.creditor
+  const original = (await debtsWithNumber(scope, address, invoice.invoiceNumber)).find(
+    ({ number, creditor, isConfirmed }) =>
+      number !== invoice.number &&
+      memberOf(creditor.address) === memberOf(address) &&
+      (isConfirmed || scope.store.invoices.confirmationOf(number) !== undefined),
+  )
+  const likeness = 'an invoice of this creditor with the same number'
+  if (original !== undefined) refuse('confirmedCopy', { receivable: original.number, likeness })
 }
 
 /**

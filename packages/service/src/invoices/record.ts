@@ -114,6 +114,8 @@ async function* paymentsOf(
   const memberOf = await membersOf(scope)
   const [roleOf, resembles] = [rolesIn(subject, memberOf), likenessIn(subject, memberOf)]
   for await (const payment of candidatesOf(scope, subject, party)) {
+    // A cleared prepayment was refunded or deducted elsewhere, so it pays no later invoice with its number.
+    if (invoice?.ending === undefined && scope.store.invoices.isCleared(payment.id)) continue
     const role = roleOf(payment)
     if (role !== undefined) yield [role, await presentStateOf(scope, payment, invoice)]
     else if (resembles(payment) && (await standingOf(scope, payment, invoice)) === 'waits')

@@ -86,7 +86,7 @@ function paymentText(payment: InvoicePayment): string {
 function paymentsText({ payments, endings, mentions }: InvoiceRecord): string {
   const all = [...payments, ...endings, ...mentions]
   const more = all.length > PAYMENTS_SHOWN ? `; and ${all.length - PAYMENTS_SHOWN} more` : ''
-  return `other payments name it: ${all.slice(0, PAYMENTS_SHOWN).map(paymentText).join('; ')}${more}`
+  return `other payments ${mentions.length > 0 ? 'may be meant for' : 'name'} it: ${all.slice(0, PAYMENTS_SHOWN).map(paymentText).join('; ')}${more}`
 }
 
 const endingText = ({ ending }: Debt): string =>
@@ -100,7 +100,7 @@ const restText = ({ number, assetId, isConfirmed }: Debt): string =>
 
 const clearText = ({ mentions }: InvoiceRecord): string =>
   mentions.some(({ terms }) => terms.invoiceNumber !== undefined)
-    ? 'If your books have accounted for a prepayment among them, run "bcos-ts invoice clear". '
+    ? 'If one of them is a prepayment, or a part of an ended invoice, that your books have accounted for, clear it: "bcos-ts invoice list --open" shows its number for "bcos-ts invoice clear NUMBER". '
     : ''
 
 type Wording = (invoice: Debt, record: InvoiceRecord, facts: InvoiceStop) => string
@@ -130,7 +130,7 @@ const WORDS: Readonly<Record<Exclude<InvoiceStopReason, 'repeated'>, Wording>> =
     const paid = `${subjectOf(invoice)} may be paid already`
     return isConfirmed
       ? `${paid}, so nothing was paid now: ${paymentsText(record)}. If nothing is left to pay, ask the owner to run "bcos-ts invoice cancel ${number}". If a part is left, ${restText(invoice)}. If all is left`
-      : `${paid} in whole or in part, so it was not confirmed: ${paymentsText(record)}. A buyer of a confirmed invoice expects all of it. If nothing is left to pay, run "bcos-ts invoice reject ${number}". If a part is left, ${restText(invoice)}, or reject it, and ask the creditor to invoice only that part under a new number. ${clearText(record)}If you owe all of it besides these payments`
+      : `${paid} in whole or in part, so it was not confirmed: ${paymentsText(record)}. A buyer of a confirmed invoice expects all of it. ${clearText(record)}If nothing is left to pay, run "bcos-ts invoice reject ${number}". If a part is left, ${restText(invoice)}, or reject it, and ask the creditor to invoice only that part under a new number. If you owe all of it besides these payments`
   },
   confirmed: (invoice, record, { openAmount }) => {
     const whole = openAmount === invoice.amount

@@ -23,7 +23,8 @@ export const INVOICE_REFUSALS = {
       'receivable {receivable} has no terms, so its owner must accept the amount; make an offer with isRepayment',
     invoiceEnded: 'receivable {receivable} is {ending} already',
     confirmedAlready: 'receivable {receivable} is confirmed already',
-    confirmedCopy: 'this member has confirmed receivable {receivable} for {likeness}',
+    confirmedCopy:
+      'this member has confirmed receivable {receivable} for {likeness}. Reject this copy; a correction needs a new number and a new file',
     rejectionTooLate:
       'receivable {receivable} is confirmed; repay it, or ask its owner to cancel it',
     foreignInvoice: '{name} claims an invoice that {sender} has sent',
@@ -45,6 +46,8 @@ export const INVOICE_REFUSALS = {
       'the price of {price} is above the {owed} that receivable {receivable} asks for, so nothing was offered. To offer it all the same, add --overpay (allowsOverpayment in the API)',
     noPrepayment:
       'this operation is no finished prepayment; "bcos-ts invoice list --open" lists them',
+    deductedPrepayment:
+      'this prepayment may be deducted from the open receivable {receivable}, which could then be paid again. End that first: reject it if nothing is left, or else pay its rest, with --overpay if the prepayment was refunded',
     clearanceAwaits:
       'your clearance is noted, but the prepayment stays until two people of the approval rule have cleared it',
     restOfOpenInvoice:

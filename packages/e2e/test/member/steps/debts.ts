@@ -172,6 +172,17 @@ export const DEBTS: Moves = {
       if (problem.receivable === undefined) world.report('truth', 'a refusal lacks its invoice')
       const forced = { ...body, invoiceNumber: confirmed.invoiceNumber, allowsOverpayment: true }
       await expectRefusal(world, 'payments', forced, '"reason":"confirmed"')
+      if (asset.token === undefined && confirmed.creditor.name === 'rival') {
+        const again = `--number ${confirmed.invoiceNumber} --amount ${whole} --asset ${asset.name}`
+        const copy = await send(rival, `Copy ${amount}`, again)
+        await expectListed(world, 'awaiting=true', copy, 'unconfirmed')
+        const offer = { receivable: copy, amount: '1', asset: asset.name, isRepayment: true }
+        await expectRefusal(world, 'offers', offer, '"reason":"confirmedCopy"')
+        await end(
+          world,
+          (await invoices(world)).find(({ number }) => number === copy)!,
+        )
+      }
 
       const rest = model.unique(LIMIT / 2)
       const total = amount + rest

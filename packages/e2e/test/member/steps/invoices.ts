@@ -63,7 +63,9 @@ export async function offerAndAccept(
 ): Promise<void> {
   const asset = await hiddenMoney(world)
   const amount = price ?? world.model.unique(2 * LIMIT)
-  const body = { receivable, amount: String(amount), asset: asset.name, isRepayment }
+  // The model tells payments apart by their amounts, so a new price is above every earlier invoice.
+  const isAbove = price === undefined && !isRepayment && { allowsOverpayment: true }
+  const body = { receivable, amount: String(amount), asset: asset.name, isRepayment, ...isAbove }
   await demand(world, 'make an offer', {
     payment: { asset, from: 'home', to: 'rival', amount },
     request: ['offers', body],

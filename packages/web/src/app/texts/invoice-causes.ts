@@ -133,6 +133,10 @@ export const INVOICE_TEXTS: Texts<InvoiceReason> = {
     '报价 {price} 高于发票金额 {owed}。',
   ],
   noPrepayment: ['This is no finished prepayment.', '这不是一笔已完成的预付款。'],
+  deductedPrepayment: [
+    'This prepayment may be deducted from receivable {receivable}, which is still open. End that one first.',
+    '这笔预付款可能已从第 {receivable} 号应收账款中抵扣，而后者尚未结束。请先结束它。',
+  ],
   clearanceAwaits: [
     'Your clearance is noted. The prepayment stays until two people of the approval rule have cleared it.',
     '已记录您的核销。复核规则中有两人核销之后，这笔预付款才会消失。',

@@ -1,0 +1,56 @@
+/**
+ * The syntax trees that the compilers write.
+ * @module
+ */
+
+/** The members of a syntax tree that all included compilers write. */
+export interface SyntaxNode {
+  readonly nodeType?: string
+  readonly id?: number
+  /** `START:LENGTH:FILE`, in bytes. */
+  readonly src?: string
+  readonly name?: string
+  readonly nodes?: readonly SyntaxNode[]
+  readonly scope?: number
+  readonly contractKind?: string
+  readonly linearizedBaseContracts?: readonly number[]
+  readonly referencedDeclaration?: number
+  /** What inline assembly refers to. */
+  readonly declaration?: number
+  /** The function of a user-defined operator. */
+  readonly function?: number
+  readonly typeName?: SyntaxNode
+  readonly typeDescriptions?: { readonly typeIdentifier?: string }
+  readonly expression?: SyntaxNode
+  readonly memberName?: string
+  readonly arguments?: readonly SyntaxNode[]
+  /** The names of a call's arguments, if it gives them. */
+  readonly names?: readonly string[]
+  readonly functionName?: SyntaxNode
+  /** Inline assembly before Solidity 0.6. */
+  readonly operations?: string
+  readonly value?: string
+  readonly subdenomination?: string
+  /** Of a call: `typeConversion`, `structConstructorCall` or `functionCall`. */
+  readonly kind?: string
+  readonly operator?: string
+  readonly leftHandSide?: SyntaxNode
+  readonly leftExpression?: SyntaxNode
+  readonly rightExpression?: SyntaxNode
+  readonly baseExpression?: SyntaxNode
+  /** The fields of a struct. */
+  readonly members?: readonly SyntaxNode[]
+  readonly parameters?: SyntaxNode
+  readonly returnParameters?: SyntaxNode
+}
+
+export type Declarations = ReadonlyMap<number | undefined, SyntaxNode>
+
+export const childrenOf = (node: SyntaxNode): readonly SyntaxNode[] =>
+  Object.values(node).filter((child) => typeof child === 'object' && child !== null)
+
+export function nodesIn(root: SyntaxNode): readonly SyntaxNode[] {
+  const nodes = [root]
+  for (const node of nodes) for (const child of childrenOf(node)) nodes.push(child)
+  return nodes
+}
