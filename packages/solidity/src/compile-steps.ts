@@ -11,7 +11,7 @@ import type { PublishedSource } from './published-source.ts'
 import { outlineOf } from './scan.ts'
 import { OTHER_HASH, sm3Source } from './sm3-source.ts'
 import type { SyntaxNode } from './syntax-tree.ts'
-import { countsMilliseconds, mayReadTime, type ParsedSource, timeUnitFinder } from './time-units.ts'
+import { mayLookLikeSeconds, mayReadTime, type ParsedSource, timeUnitFinder } from './time-units.ts'
 import { satisfiesPragma } from './versions.ts'
 
 interface CompilerOutput {
@@ -170,14 +170,14 @@ function toContract(
   const errors = others.flatMap(({ abi }) => errorsOf(abi))
   const source = maker.sourceOf(unit, name)
   const timeUnit = maker.timeUnitOf(unit, name)
+  const code = maker.toCode(unit, output)
   return {
     name,
     abi: output.abi,
-    code: maker.toCode(unit, output),
+    code,
     ...(source && { source }),
     ...(timeUnit !== undefined && { timeUnit }),
-    ...(timeUnit === undefined &&
-      countsMilliseconds(maker.sources.get(unit) ?? '') && { countsMilliseconds: true }),
+    ...(timeUnit === undefined && mayLookLikeSeconds(code) && { countsMilliseconds: true }),
     ...(libraries.length > 0 && { libraries }),
     ...(errors.length > 0 && { errors }),
   }

@@ -194,6 +194,18 @@ it.each([
   expect(timeUnitOf(version, main, other)).toBe(place)
 })
 
+it('a contract that writes the time as text is exempt from the check of its bytecode', async () => {
+  const file = join(folder, 'Text.sol')
+  writeFileSync(
+    file,
+    `pragma solidity ^0.8.20; import "@openzeppelin/contracts/utils/Strings.sol";
+    contract Text { string public at; function f() public { at = Strings.toString(block.timestamp); } }`,
+  )
+  expect(compileContract(await sourcesOfFile(file, folder))).toMatchObject({
+    countsMilliseconds: true,
+  })
+})
+
 it('a contract for a national chain has its time unit too', () => {
   expect(timeUnitOf('^0.8.0', `contract A { ${LOCK} }`, '', 'guomi')).toBe('1 hours in A.sol:2')
 })

@@ -3,6 +3,7 @@
  * @module
  */
 import { fromUtf8, utf8 } from '@bcos-ts/common/internal'
+import { timeInCode } from '@bcos-ts/protocol/internal/abi'
 import { hasComment, wordsOf } from './scan.ts'
 import { childrenOf, type Declarations, nodesIn, type SyntaxNode } from './syntax-tree.ts'
 import { isCalculatedWith } from './time-flow.ts'
@@ -25,8 +26,14 @@ export interface ParsedSource {
 export const mayReadTime = (source: string): boolean =>
   wordsOf(source).some((word) => word === 'timestamp' || word === 'now')
 
+/** Whether a check of the bytecode alone would refuse it. The syntax tree is more exact, so its result overrules that. */
+export function mayLookLikeSeconds(code: Uint8Array): boolean {
+  const { isCalculated = false, seconds } = timeInCode(code) ?? {}
+  return isCalculated || seconds !== undefined
+}
+
 /** Whether a file declares that it handles milliseconds. */
-export const countsMilliseconds = (source: string): boolean =>
+const countsMilliseconds = (source: string): boolean =>
   hasComment(source, MARKER) || hasComment(source, MARKER_OF_IMPORTS)
 
 /**

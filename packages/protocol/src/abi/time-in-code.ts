@@ -40,7 +40,7 @@ const NO_OPERAND: ReadonlySet<number> = /* @__PURE__ */ new Set([
 
 /** Solidity puts the operands of a simple expression at most this many instructions apart. */
 const NEAR = 4
-const CODE_BYTES_MAX = 262_144
+const CODE_BYTES_MAX = 65_536
 const READS_MAX = 256
 /** Instructions that are followed from one TIMESTAMP, and from all together. */
 const STEPS_MAX = { one: 1000, all: 20_000 }

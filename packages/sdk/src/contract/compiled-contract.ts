@@ -16,7 +16,7 @@ export interface CompiledContract {
    * with the time. Absent with `countsMilliseconds`.
    */
   readonly timeUnit?: string | undefined
-  /** Whether its file has the line `// block.timestamp counts milliseconds`. */
+  /** Set if the source handles milliseconds or only records the time, although its bytecode looks like seconds. */
   readonly countsMilliseconds?: boolean | undefined
   /** JSON with all that compiles it again, to publish: see `Publication`. */
   readonly source?: unknown
