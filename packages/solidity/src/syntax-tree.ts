@@ -38,6 +38,9 @@ export interface SyntaxNode {
   readonly leftExpression?: SyntaxNode
   readonly rightExpression?: SyntaxNode
   readonly baseExpression?: SyntaxNode
+  /** The parts of a tuple, which can leave one out. */
+  readonly components?: readonly (SyntaxNode | null)[]
+  readonly modifierName?: SyntaxNode
   /** The fields of a struct. */
   readonly members?: readonly SyntaxNode[]
   readonly parameters?: SyntaxNode

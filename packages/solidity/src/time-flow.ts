@@ -72,7 +72,7 @@ const isFollowed = (call: SyntaxNode): boolean =>
 /** `node` is an argument of the call, or the value to which its function is bound. */
 function afterCall(node: SyntaxNode, call: SyntaxNode, { byId }: Tree): Next {
   const { kind, expression = {}, arguments: given = [], names = [] } = call
-  if (kind === 'typeConversion') return [call]
+  if (kind === 'typeConversion' || /^t_function_(?:un)?wrap/.test(typeOf(expression))) return [call]
   const callee = byId.get(expression.referencedDeclaration) ?? {}
   const at = given.indexOf(node)
   if (expression.memberName === 'push' && at >= 0) return [variableOf(expression.expression, byId)]
@@ -90,7 +90,8 @@ function afterAssignment(
   tree: Tree,
 ): Next {
   if (SAME_UNIT.has(operator)) return 'meets'
-  return leftHandSide === node ? [] : [variableOf(leftHandSide, tree.byId)]
+  const targets = leftHandSide === node ? [] : (leftHandSide?.components ?? [leftHandSide])
+  return targets.map((target) => variableOf(target ?? undefined, tree.byId))
 }
 
 function afterVariable(variable: SyntaxNode, tree: Tree): Next {
@@ -118,6 +119,8 @@ const RULES: Readonly<Record<string, Rule>> = {
     const call = tree.parents.get(parent)!
     return call.expression === parent ? afterCall(node, call, tree) : []
   },
+  ModifierInvocation: (_, { modifierName }, { byId }) =>
+    variablesIn(byId.get(modifierName?.referencedDeclaration)?.parameters),
   Return: (_, parent, tree) => callsOf(functionOf(parent, tree), tree),
 }
 

@@ -93,6 +93,8 @@ describe.each(['0.4.25', '0.5.2', '0.6.10', '^0.8.0'])('Solidity %s', (version) 
     'struct S { uint n; uint at; } mapping(uint => S) all; function f() public { all[1] = S(1, block.timestamp); } function g(uint d) public view returns (uint) { return all[1].at + d; }',
     'uint[] all; function f(uint d) public returns (bool) { all.push(block.timestamp); return all[0] < d; }',
     'function f(uint d) public view returns (bool) { return time() < d; } function time() internal view returns (uint t) { t = block.timestamp; }',
+    'function f(uint d) public view { uint t; uint n; (t, n) = (block.timestamp, 1); require(t > d); }',
+    'modifier past(uint t, uint d) { require(t > d); _; } function f(uint d) public past(block.timestamp, d) {}',
     'using L for uint; function f(uint d) public view returns (uint) { return block.timestamp.add(d); }',
   ])('reports a calculation with the time: %s', (body) => {
     const math =
@@ -170,6 +172,12 @@ it.each([
     'contract A { bytes c = type(B).creationCode; }',
     `contract B { ${LOCK} }`,
     '1 hours in B.sol:2',
+  ],
+  [
+    '^0.8.0',
+    'contract A { function f(uint d) public view returns (bool) { return T.unwrap(T.wrap(block.timestamp)) > d; } }',
+    'type T is uint;',
+    'an operand of block.timestamp in A.sol:2 probably',
   ],
   ['^0.8.0', 'contract A { uint now; uint at = now + 1 days; }', '', undefined],
   [
