@@ -38,6 +38,12 @@ export const PASSPHRASE: string = `--passphrase-file ${SITE}/passphrase`
 
 export type Trace = (line: string) => void
 
+const VOTE_SECONDS = 60
+
+/** A new recovery key reaches each group by the votes of its sealers. Until then the service says to repeat the request. */
+export const awaitsVotes = (answer: string): boolean =>
+  answer.includes('repeat this when the agents of its sealers have voted')
+
 export class Machine {
   readonly name: MachineName
   readonly disk: string
@@ -91,7 +97,11 @@ export class Machine {
 
   /** Resolves with the output. A command that depends on what another member has just done gets several tries. */
   async must(line: string, tries = 1): Promise<string> {
-    const { isDone, text } = await this.run(line)
+    let { isDone, text } = await this.run(line)
+    for (let left = VOTE_SECONDS; left > 0 && !isDone && awaitsVotes(text); left--) {
+      await sleep(time, 1000)
+      ;({ isDone, text } = await this.run(line))
+    }
     if (isDone) return text
     if (tries === 1) throw new Violation('access', `"${commandOf(line)}" fails`, text)
     await sleep(time, 1000)

@@ -5,6 +5,7 @@
 import type { Operation, Page } from '@bcos-ts/service/internal'
 import { Violation } from '../bank/findings.ts'
 import { jsonIn } from './machine.ts'
+import { awaitsVotes } from './machine.ts'
 import { type Actor, type Content, isHonest, type Name, type Order, type Payment } from './model.ts'
 import { within } from './system.ts'
 import { skip, type World } from './world.ts'
@@ -126,9 +127,7 @@ export async function demand(world: World, what: string, content: Content): Prom
 /** The same for an operation that moves no money of the model. */
 export async function perform({ office }: World, path: string, body: object): Promise<Operation> {
   let answer = await office.ask<Operation>('ann', path, body)
-  // A new recovery key reaches each group by the votes of its sealers. Until then the service says to repeat the request.
-  const isEarly = () =>
-    answer.text.includes('repeat this when the agents of its sealers have voted')
+  const isEarly = () => awaitsVotes(answer.text)
   if (isEarly())
     await within(60, async () => ((answer = await office.ask('ann', path, body)), !isEarly()))
   if (answer.body.state === 'awaitingApproval')
