@@ -45,7 +45,7 @@ listenAddress: 0.0.0.0
 rpc:
   # What clients without a token may do, such as "metrics,read,send".
   anonymousMethods: metrics
-  # Opens the Channel port of a member that was created with closed ports, as with --backup-to.
+  # Opens the Channel port, which a new member binds to its loopback address.
   openChannel: false
   # Switches TLS on, with "tls.crt" and "tls.key" of this Secret. A renewal needs no restart.
   tlsSecret: ''
