@@ -1,6 +1,6 @@
 import type { Timers } from '@bcos-ts/common'
 
-/** Resolves with what a listener is told, or with `undefined` after `limitMs`. `listen` returns a function that removes the listener. */
+/** Resolves with the first value that the listener receives, or with `undefined` after `limitMs`. `listen` returns a function that removes the listener. */
 export async function waitFor<T>(
   timers: Timers,
   limitMs: number,

@@ -15,7 +15,7 @@ const LINK: Identity = { name: '', salt: '' }
 
 /** Who has logged in, and what this console offers. */
 export interface SessionAnswer {
-  /** Empty for the link of the command; `null` when nobody has logged in. */
+  /** The name of the user. Empty after a login with the link that `bcos-ts web` prints, and `null` before a login. */
   readonly user: string | null
   readonly role: WebRole | null
   /** Whether the console has a file with users. */
