@@ -19,7 +19,8 @@ import {
 } from '../chain/invoice-numbers.ts'
 import { type FreeText, matcherOf, receivablesWith } from '../chain/number-index.ts'
 import { refuse } from '../errors.ts'
-import { debtsNamedIn, debtsWithNumber, findDebt, membersOf, ownDebts } from './debts.ts'
+import { assertNoCopy } from './confirmed-once.ts'
+import { debtsNamedIn, findDebt, membersOf, ownDebts } from './debts.ts'
 import { invoiceWithRest } from './prepayments.ts'
 import { findRecord, type InvoiceRecord, isAhead, recordOf } from './record.ts'
 import { stop } from './stops.ts'
@@ -62,6 +63,9 @@ export async function checkPayment(scope: ActionScope, payment: CheckedPayment):
  */
 export async function assertStillPayable(scope: ActionScope, terms: Terms): Promise<void> {
   const now = await checkPayment(scope, terms)
+  const invoice = now.receivable === undefined ? undefined : await findDebt(scope, now.receivable)
+  if (invoice?.isConfirmed === false && terms.allowsOverpayment !== true)
+    await assertNoCopy(scope, invoice)
   if (now.endsInvoice !== true || terms.endsInvoice === true) return
   stop('arrived', await recordOf(scope, await knownDebt(scope, now.receivable ?? 0)))
 }
@@ -269,20 +273,6 @@ export async function assertWithinOpenAmount(scope: ActionScope, ending: Terms):
   if (offers.length === 0 && !exceeds(record, invoice, units)) return
   if (isRest) stop('overpaid', { ...record, endings: [] }, 'allowsOverpayment')
   stop('paidBefore', { ...record, endings: offers }, 'paysInFull')
-}
-
-/** The rest of an invoice needs no confirmation, so it must refuse a copy of a confirmed invoice, as a confirmation does. */
-async function assertNoCopy(scope: ActionScope, invoice: Debt): Promise<void> {
-  const memberOf = await membersOf(scope)
-  const { address } = invoice.creditor
-  const original = (await debtsWithNumber(scope, address, invoice.invoiceNumber)).find(
-    ({ number, creditor, isConfirmed }) =>
-      number !== invoice.number &&
-      memberOf(creditor.address) === memberOf(address) &&
-      (isConfirmed || scope.store.invoices.confirmationOf(number) !== undefined),
-  )
-  const likeness = 'an invoice of this creditor with the same number'
-  if (original !== undefined) refuse('confirmedCopy', { receivable: original.number, likeness })
 }
 
 /**

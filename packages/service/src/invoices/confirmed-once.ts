@@ -1,23 +1,26 @@
 /**
- * Keeps a debtor from confirming the same invoice twice. The journal lists the document, the content and the number of
+ * Keeps a debtor from confirming the same invoice twice, and from paying a copy of a confirmed one. The journal lists the document, the content and the number of
  * each invoice that any named account of the member has confirmed. That list is built from the chain, so a new journal
  * gets it back.
  * @module
  */
 import { createHash, hash } from 'node:crypto'
 import { everyItem } from '@bcos-ts/sdk'
-import type { Step, StoredOperation } from '../chain/action.ts'
+import type { ActionScope, Step, StoredOperation } from '../chain/action.ts'
 import { findContent, findDocument, isOwnDocument } from '../chain/documents.ts'
-import type { InvoiceIdentity } from '../chain/group-memory.ts'
+import type { Debt, InvoiceIdentity } from '../chain/group-memory.ts'
 import type { Group } from '../chain/group.ts'
 import { foldedNumber } from '../chain/invoice-numbers.ts'
 import { memberOf } from '../chain/parties.ts'
 import { fail, refuse, unlessOutage } from '../errors.ts'
 import { padded } from '../store/journal.ts'
 import { type Claim, claimOf, CONFIRMED, invoiceContracts } from './claims.ts'
+import { debtsWithNumber, membersOf } from './debts.ts'
 import { findTerms } from './sealed-terms.ts'
 
 type Confirmation = Step<'confirmReceivable'>
+
+const SAME_NUMBER = 'an invoice of this creditor with the same number'
 
 /**
  * Returns the journal keys under which a confirmed invoice is recorded: one each for its document id, its content and
@@ -33,7 +36,7 @@ function entriesOf({
   const all = [
     [document, 'the same invoice'],
     [digest, 'an invoice with the same content'],
-    [number, 'an invoice of this creditor with the same number'],
+    [number, SAME_NUMBER],
   ] as const
   return new Map(
     all.flatMap(([value, words]) =>
@@ -58,7 +61,7 @@ async function digestOf(group: Group, document: string): Promise<string | undefi
  * must store in the operation's result for later checks.
  */
 export async function assertFirstConfirmation(step: Confirmation, claim: Claim): Promise<string> {
-  const { group, store, terms } = step
+  const { group, terms } = step
   const { number, document } = claim
   const digest =
     (await digestOf(group, document)) ?? refuse('invoiceNotHere', { receivable: number })
@@ -70,13 +73,43 @@ export async function assertFirstConfirmation(step: Confirmation, claim: Claim):
     assertNoneInFlight(step, identity, plannedConfirmations)
     await followChain(step)
     await readMissing(step, terms.to?.split('/')[0] ?? '')
-    for (const [entry, words] of entriesOf(identity)) {
-      const other = store.counter(entry)
-      if (other !== 0n) refuse('confirmedCopy', { receivable: other, likeness: words })
-    }
+    assertNotListed(step, number, identity)
     plannedConfirmations.set(number, identity)
   })
   return digest
+}
+
+/**
+ * Parts and the rest of an invoice need no confirmation, so they must refuse a copy of a confirmed invoice too. A request
+ * compares the number. The content is compared before signing, where the operation can wait for the index.
+ */
+export async function assertNoCopy(scope: ActionScope, invoice: Debt): Promise<void> {
+  const { group, store } = scope
+  const { address } = invoice.creditor
+  const ofMember = await membersOf(scope)
+  const original = (await debtsWithNumber(scope, address, invoice.invoiceNumber)).find(
+    ({ number, creditor, isConfirmed }) =>
+      number !== invoice.number &&
+      ofMember(creditor.address) === ofMember(address) &&
+      (isConfirmed || store.invoices.confirmationOf(number) !== undefined),
+  )
+  if (original !== undefined)
+    refuse('confirmedCopy', { receivable: original.number, likeness: SAME_NUMBER })
+  if (scope.operation === undefined) return
+  const { document } = await claimOf(group, invoice.number)
+  const identity = { document, digest: await digestOf(group, document) }
+  await group.invoices.confirmationChecks.run(async () => {
+    await followChain(scope)
+    assertNotListed(scope, invoice.number, identity)
+  })
+}
+
+function assertNotListed({ store }: ActionScope, number: number, identity: InvoiceIdentity): void {
+  for (const [entry, likeness] of entriesOf(identity)) {
+    const other = store.counter(entry)
+    if (other !== 0n && other !== BigInt(number))
+      refuse('confirmedCopy', { receivable: other, likeness })
+  }
 }
 
 const identityIn = ({ terms, result }: StoredOperation): InvoiceIdentity | undefined =>
@@ -99,7 +132,7 @@ function assertNoneInFlight(
   }
 }
 
-async function followChain(step: Confirmation): Promise<void> {
+async function followChain(step: ActionScope): Promise<void> {
   const { group, store } = step
   const toBlock = await group.client.getBlockNumber()
   const { indexedBlock } = await group.client.index.status()
@@ -117,7 +150,7 @@ async function followChain(step: Confirmation): Promise<void> {
   }
 }
 
-function add({ store }: Confirmation, number: number, identity: InvoiceIdentity): void {
+function add({ store }: ActionScope, number: number, identity: InvoiceIdentity): void {
   for (const entry of entriesOf(identity).keys()) store.setCounter(entry, number)
 }
 
@@ -126,7 +159,7 @@ function add({ store }: Confirmation, number: number, identity: InvoiceIdentity)
  * invoice document is taken from the confirming operation if the journal has that, because the creditor may have erased
  * the document. Otherwise the document is read.
  */
-async function addConfirmation(step: Confirmation, number: number, block: number): Promise<void> {
+async function addConfirmation(step: ActionScope, number: number, block: number): Promise<void> {
   const { group, store } = step
   for await (const [, one] of store.list('committed', {
     gt: padded(block),
@@ -150,7 +183,7 @@ async function addConfirmation(step: Confirmation, number: number, block: number
  * Adds an invoice to the journal's list of confirmed invoices by reading its document. If the document's content is
  * missing, because it is erased or not yet fetched after a recovery, resolves with the creditor's name.
  */
-async function addFromDocument(step: Confirmation, claim: Claim): Promise<string | undefined> {
+async function addFromDocument(step: ActionScope, claim: Claim): Promise<string | undefined> {
   const { group, store } = step
   const { number, document } = claim
   const record = await findDocument(group, document).catch(unlessOutage)

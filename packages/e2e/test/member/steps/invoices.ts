@@ -159,8 +159,17 @@ export const INVOICES: Moves = {
       const answer = await perform(world, 'business/confirmations', body).catch(
         (error: unknown) => error,
       )
-      if (!JSON.stringify(answer).includes('this member has confirmed receivable'))
-        world.report('once', 'the copy of an invoice is not refused', JSON.stringify(answer))
+      const expectRefused = (what: string, outcome: unknown): void => {
+        if (!JSON.stringify(outcome).includes('this member has confirmed receivable'))
+          world.report('once', `${what} is not refused`, JSON.stringify(outcome))
+      }
+      expectRefused('the copy of an invoice', answer)
+      if (!isSameFile) return
+      const part = { to: 'rival', amount: '1', asset: asset.name, invoiceNumber: number }
+      const payment = await perform(world, 'business/payments', part).catch(
+        (error: unknown) => error,
+      )
+      expectRefused('a part of that copy', payment)
     },
   }),
 
