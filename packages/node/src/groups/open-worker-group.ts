@@ -28,7 +28,11 @@ export function getsThread(
   { max, used }: { readonly max: number | undefined; readonly used: number },
 ): boolean {
   const { execution, requested = [] } = settings.config
-  if (execution.hasOwnThread === true) return true
+  const { groupId: groupID } = settings.genesis
+  if (execution.hasOwnThread === true) {
+    components.logger.info('The group runs on its own thread', { groupID })
+    return true
+  }
   if (max === undefined || requested.includes('tx_execute.own_thread')) return false
   const waitsOutside =
     components.keys.token !== undefined || settings.config.storage.database !== undefined
@@ -39,7 +43,7 @@ export function getsThread(
       : `${used} groups have threads, and there are no more cores`
   const reason = whyNoThread(settings, components) ?? taken
   const where = reason === undefined ? 'its own thread' : 'the thread of the node'
-  const fields = { groupID: settings.genesis.groupId, ...(reason !== undefined && { reason }) }
+  const fields = { groupID, ...(reason !== undefined && { reason }) }
   components.logger.info(`The group runs on ${where}`, fields)
   return reason === undefined
 }
