@@ -88,10 +88,10 @@ const GUIDE = {
   },
   NODE_OTHER_PARTS: {
     cause:
-      'The data of a group were written by another storage, or with a virtual machine or native contracts that this node lacks. `parts.json` in the data folder of the group lists them.',
+      'The data of a group were written by another storage, or with a virtual machine or native contracts that this node lacks. Or a native contract of this node would execute stored blocks differently: it is new or changed, and its `since` is not above their height. `parts.json` in the data folder of the group lists them.',
     evidence: `${NO_START} A command ends with exit code 1. Nothing was changed.`,
     remedy:
-      'Name the module as `parts.module` in `config.ini`, where the node and all commands find it. Between LevelDB and RocksDB, use `bcos-ts move --to embedded --engine`. To move a group to another storage, back it up, stop the node, move `block` and `parts.json` out of that folder, and restore it with the new parts.',
+      'Name the module as `parts.module` in `config.ini`, where the node and all commands find it. Keep each version of a contract that has begun, and give a new one a later block as `since`. Between LevelDB and RocksDB, use `bcos-ts move --to embedded --engine`. To move a group to another storage, back it up, stop the node, move `block` and `parts.json` out of that folder, and restore it with the new parts.',
   },
 }
 

@@ -6,6 +6,7 @@ import { existsSync, mkdirSync, readFileSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
 import { messageOf, type Startable, startAll, stopAll, textOfFile } from '@bcos-ts/common/internal'
 import { describeDenial, isDenied, replaceFile } from '@bcos-ts/common/internal/files'
+import { type ContractVersion, contractVersionsIn } from '@bcos-ts/protocol/internal/parts'
 import type { EngineStorage, StorageEngine, StoreCipher } from '@bcos-ts/protocol/ports'
 import { createLevelByteStore } from '@bcos-ts/storage-crud/bytes'
 import { readOnlyStorage, StorageOpenError } from '@bcos-ts/storage-crud/internal'
@@ -72,11 +73,17 @@ export async function assertStopped(dataFolder: string): Promise<void> {
   }
 }
 
-/** The own parts that have written the data. A folder of the built-in parts has no such file. */
+/** The own parts that have written the data. */
 export interface RecordedParts {
   readonly storage?: string | undefined
-  /** What else decides the state: `virtual machine`, `contract 0x5100`. */
+  /** What else decides the state: `virtual machine`. */
   readonly execution?: readonly string[]
+  /** The custom native contracts of the last start; `undefined` if they are not known. */
+  readonly contracts?: readonly ContractVersion[] | undefined
+  /** Those that most other sealers have reported. */
+  readonly contractsOfGroup?: readonly ContractVersion[] | undefined
+  /** For data on a server: the last block that is known to have been executed with `contracts`. */
+  readonly height?: number | undefined
 }
 
 const partsFileOf = (dataFolder: string): string => join(dataFolder, 'parts.json')
@@ -86,19 +93,40 @@ export function recordedParts(dataFolder: string): RecordedParts {
   const file = partsFileOf(dataFolder)
   if (!existsSync(file)) return {}
   try {
-    const { storage, execution = [] }: RecordedParts = JSON.parse(textOfFile(readFileSync(file)))
-    return { storage, execution: execution.map(String) }
+    const record: RecordedParts = JSON.parse(textOfFile(readFileSync(file)))
+    const { storage, execution = [], height } = record
+    const contracts = checkedVersions(record.contracts)
+    const contractsOfGroup = checkedVersions(record.contractsOfGroup)
+    return { storage, execution: execution.map(String), contracts, contractsOfGroup, height }
   } catch (error) {
     if (isDenied(error)) throw new StorageOpenError(dataFolder, describeDenial(file), error)
     throw new OtherPartsError(dataFolder, `have a damaged parts.json (${messageOf(error)})`)
   }
 }
 
+function checkedVersions(value: unknown): readonly ContractVersion[] | undefined {
+  const versions = contractVersionsIn(value)
+  if (versions !== undefined || value === undefined) return versions
+  throw new TypeError('a version needs an address, since and a fingerprint')
+}
+
 /** Changes the record. It is durable when the call returns. */
 export function recordParts(dataFolder: string, change: RecordedParts): void {
   const before = recordedParts(dataFolder)
-  const textOf = ({ storage, execution = [] }: RecordedParts): string =>
-    JSON.stringify({ storage: isEmbedded(storage) ? undefined : storage, execution })
+  const textOf = ({
+    storage,
+    execution = [],
+    contracts,
+    contractsOfGroup,
+    height,
+  }: RecordedParts): string =>
+    JSON.stringify({
+      storage: isEmbedded(storage) ? undefined : storage,
+      execution,
+      contracts,
+      contractsOfGroup,
+      height,
+    })
   const text = textOf({ ...before, ...change })
   if (text === textOf(before)) return
   mkdirSync(dataFolder, { recursive: true })

@@ -14,6 +14,7 @@ import {
 import type { ConsensusType } from '@bcos-ts/protocol/internal'
 import type { Stall } from '@bcos-ts/protocol/internal/ports'
 import { forwardedSealers } from '@bcos-ts/provision/internal/organisation'
+import { checkContractVersions } from './contract-versions.ts'
 import { failed, type Finding, ok, skipped, type Text, warning, wrong } from './finding.ts'
 import { say } from './messages.ts'
 import { type Ask, listOf, numberOf, type RunningNodeView, textOf } from './node-rpc.ts'
@@ -112,6 +113,7 @@ async function checkGroup(
     checkRole(name('Role'), members, running.nodeId),
     checkQuorum(name('Sealers'), { members, consensusType, forwarded, nameOf }, running),
     await checkHeight(name('Height'), groupId, ask),
+    ...(await checkContractVersions(groupId, running, nameOf)),
     await checkClock(name('Clock'), { groupId, ask }, clock),
     (await checkStall(name('Progress'), groupId, running)) ??
       (await checkConsensus(

@@ -114,6 +114,23 @@ const TEXTS = {
   clockBehind: 'it is {seconds} s behind the clocks of the other members',
   clockAhead: 'it is {seconds} s ahead of the clocks of the other members',
   clockRemedy: 'Let all hosts take their time from a time server (NTP).',
+  groupContracts: 'group {group}: native contracts',
+  contractsEqual: 'the same on all nodes that have reported: {count}',
+  contractsReady:
+    'all nodes have the version that begins at block {block}: {count}; the height is {height}',
+  contractLacking:
+    'this node has a version of {contract} from block {block}, which is missing on {names}',
+  contractExtra: 'this node lacks a version of {contract} from block {block}, which is on {names}',
+  contractOtherCode:
+    'the version of {contract} from block {block} has other code on {names} than on this node',
+  contractsComingRemedy:
+    'Give all nodes the same module of parts, and restart them, before block {block}; the height is {height}. If that comes too soon, give the version a later "since" on all nodes.',
+  contractsPastRemedy:
+    'That block has passed. Give the nodes that differ from most sealers the module of those sealers, and restart them. Otherwise they stop at the first block with another result.',
+  contractsUnreported:
+    'a version begins at block {block}, and it is not known whether these nodes have it: {names}',
+  contractsUnreportedRemedy:
+    'Start these nodes with the same module of parts before that block. C++ nodes cannot load it.',
   engineRests: 'the engine "{engine}" may rest while no transaction comes',
   onlySealers: 'only sealers see views pass while no transaction comes',
   notWorking: 'it is not the turn of this sealer to work',

@@ -129,9 +129,17 @@ function openSession(
 
 function openNative(
   { native, suite, rules, isFreeStorage }: WorldComponents,
-  { tables, parentHash, header: { timestamp } }: WorldPlace,
+  { tables, parentHash, header: { number: blockNumber, timestamp } }: WorldPlace,
   hasEthereum: boolean,
 ): NativeSession {
-  const context = { tables, suite, rules, parentHash, timestamp, isFreeStorage, hasEthereum }
-  return native.open(context)
+  return native.open({
+    tables,
+    suite,
+    rules,
+    parentHash,
+    blockNumber,
+    timestamp,
+    isFreeStorage,
+    hasEthereum,
+  })
 }

@@ -51,6 +51,8 @@ export interface GroupInit {
   readonly inspector?: GroupService['inspector']
   /** The index of transactions and events by address and time. Started last and stopped first. */
   readonly index?: (ChainIndex & Startable) | undefined
+  /** Compares the custom native contracts of the members. */
+  readonly contractVersions?: GroupService['contractVersions'] & Startable
   /** Creates the service that stores the content of documents. */
   readonly documents?: (
     parts: Pick<GroupParts, 'pool' | 'sync'>,
@@ -97,7 +99,7 @@ export interface Group extends GroupService, Startable {
  * that every commit has ended before the storage closes.
  */
 export function createGroup(init: GroupInit): Group {
-  const { id, self, chain, storage, executor, intrinsicGas } = init
+  const { id, self, chain, storage, executor, intrinsicGas, contractVersions } = init
   const engine = new LateEngine()
   const call = (request: CallRequest): CallResult => executor.call(request)
   const admission = (transaction?: Transaction): ImportResult | undefined =>
@@ -122,7 +124,7 @@ export function createGroup(init: GroupInit): Group {
     ...(init.foundations ?? []).map((one) => ['foundation', one] as const),
     ...Object.entries({ pool, committer, sync, consensus }),
     ...clients.map((one) => ['client', one] as const),
-    ...Object.entries({ documents, index: init.index }).flatMap(([name, part]) =>
+    ...Object.entries({ documents, contractVersions, index: init.index }).flatMap(([name, part]) =>
       part === undefined ? [] : [[name, part] as const],
     ),
   ]
@@ -135,6 +137,7 @@ export function createGroup(init: GroupInit): Group {
     committer,
     role,
     documents,
+    contractVersions,
     wantBlock: clients.find((one) => one.wantBlock !== undefined)?.wantBlock,
     call,
     callAsync: init.callAsync ?? call,

@@ -1,3 +1,7 @@
+import { documents } from './closed-group/documents.ts'
+import { groupMembers } from './closed-group/group-members.ts'
+import { successors } from './closed-group/successors.ts'
+import { ethereumBalances } from './contracts/balances.ts'
 import { chainGovernance } from './contracts/chain-governance.ts'
 import { cns } from './contracts/cns.ts'
 import { consensus } from './contracts/consensus.ts'
@@ -47,7 +51,15 @@ export function builtInContracts(
   ]
 }
 
-/** Contracts beyond 2.x for hidden transfers. Only groups whose genesis switches them on have them. */
+/** The contracts beyond 2.x that need nothing from outside. Each names the extension with which a group has it. */
+export const contractsOfExtensions: readonly NativeContract[] = [
+  ethereumBalances,
+  groupMembers,
+  documents,
+  successors,
+]
+
+/** Contracts beyond 2.x for hidden transfers. Only groups with that extension have them. */
 export function hiddenTransferContracts(proofs: NativeHiddenTransfers): readonly NativeContract[] {
   return [hiddenTransfers(proofs), hiddenAsset(proofs)]
 }

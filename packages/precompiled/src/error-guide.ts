@@ -3,9 +3,9 @@ import type { ErrorGuide } from '@bcos-ts/common'
 const GUIDE = {
   PRECOMPILED_INVALID_DECLARATION: {
     cause:
-      'The declaration of a native contract is invalid: a signature has a syntax error or an unknown type, two functions have the same selector, or another contract has the same address.',
+      'The declaration of a native contract is invalid: a signature has a syntax error or an unknown type, two functions have the same selector, another contract begins at the same address and block, or a version changes the type of a state variable.',
     evidence: 'Thrown before the node starts, with the name of the contract.',
-    remedy: 'Correct the signature or the address in the message.',
+    remedy: 'Correct the signature, the address or the variable in the message.',
   },
   PRECOMPILED_CALL_REFUSED: {
     cause: 'A native contract has refused a call of testContract, or has made a mistake in it.',

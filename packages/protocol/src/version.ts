@@ -23,12 +23,6 @@ const CONTRACTS_SINCE: readonly (readonly [minor: number, ...addresses: readonly
   [9, NativeNumber.gasChargeManage],
 ]
 
-/** Native contracts for hidden transfers, which no release of 2.x has (protocol/hidden-transfers). */
-const HIDDEN_TRANSFER_CONTRACTS: readonly number[] = [
-  NativeNumber.hiddenTransfers,
-  NativeNumber.hiddenAsset,
-]
-
 /**
  * Rules for one value of `compatibility.supported_version`. All differences between format versions are defined here.
  * Other code reads a property and never compares versions.
@@ -237,10 +231,7 @@ export function versionRules(supported: string): VersionRules {
     hasAllEthereumContracts: isFrom(5),
     revertsFailedEthereumContracts: isFrom(6),
     ethereumCrypto: isFrom(5) ? 'ethereum' : isFrom(4) ? 'address of the chain' : 'of the chain',
-    laterContracts: [
-      ...CONTRACTS_SINCE.flatMap(([minor, ...added]) => (isFrom(minor) ? [] : added)),
-      ...HIDDEN_TRANSFER_CONTRACTS,
-    ],
+    laterContracts: CONTRACTS_SINCE.flatMap(([minor, ...added]) => (isFrom(minor) ? [] : added)),
     chargesNativeContracts: isFrom(4),
     explainsStorageRefusals: isFrom(7),
     checksTableNames: isFrom(2),
@@ -265,10 +256,7 @@ export function versionRules(supported: string): VersionRules {
 
 /** The rules of a group whose genesis switches hidden transfers on. */
 export function withHiddenTransfers(rules: VersionRules = DEFAULT_RULES): VersionRules {
-  const laterContracts = rules.laterContracts.filter(
-    (address) => !HIDDEN_TRANSFER_CONTRACTS.includes(address),
-  )
-  return { ...rules, laterContracts, hasHiddenTransfers: true }
+  return { ...rules, hasHiddenTransfers: true }
 }
 
 /** The rules of a new chain from `build-chain`. */

@@ -25,6 +25,7 @@ describe('the table of methods', () => {
       'getBlockLanes',
       'getCommitProof',
       'getConsensusProgress',
+      'getContractVersions',
       'getExecutionDifference',
       'getExtensions',
       'beginDocument',

@@ -135,7 +135,7 @@ it('passes these methods to the node, and no others', async () => {
       findTransfers getAddressInfo getBatchReceiptsByBlockHashAndRange
       getBatchReceiptsByBlockNumberAndRange getBlockByHash getBlockByNumber getBlockHashByNumber
       getBlockHeaderByHash getBlockHeaderByNumber getBlockLanes getBlockNumber getClientVersion
-      getCode getCommitProof getConsensusProgress getConsensusStatus getDocumentCopies getEpochSealersList
+      getCode getCommitProof getConsensusProgress getConsensusStatus getContractVersions getDocumentCopies getEpochSealersList
       getExecutionDifference getExtensions getGroupList getGroupPeers getIndexStatus getNodeIDList
       getNodeInfo getObserverList getPbftView getPeers getPendingTxSize getSealerList getSyncStatus
       getSystemConfigByKey getTableRows getTables getTotalTransactionCount

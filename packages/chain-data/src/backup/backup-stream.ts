@@ -57,7 +57,7 @@ export function backupOf(
   const height = snapshot.committedBlock() ?? -1
   const [hash, genesisHash] = [chain.hashOf(height), chain.hashOf(0)]
   assert(hash !== undefined && genesisHash !== undefined, 'a committed block has a hash')
-  const { execution = [] } = dataFolder === undefined ? {} : recordedParts(dataFolder)
+  const { execution = [], contracts } = dataFolder === undefined ? {} : recordedParts(dataFolder)
   const parts = execution.length > 0 && { parts: execution.slice(0, PARTS_MAX) }
   const header = {
     groupId,
@@ -66,6 +66,7 @@ export function backupOf(
     hash: toHex(hash),
     since,
     ...parts,
+    ...(contracts && { contracts }),
   }
   return (async function* () {
     try {

@@ -7,8 +7,10 @@ import { moveFile, setAside } from '@bcos-ts/common/internal/files'
 import type { CryptoSuite } from '@bcos-ts/crypto'
 import { ChainCheck } from '@bcos-ts/ledger/internal'
 import { DEFAULT_RULES, genesisHash, type GenesisParameters } from '@bcos-ts/protocol/internal'
+import { contractVersionsIn } from '@bcos-ts/protocol/internal/parts'
 import type { RowsOfKey, StorageEngine } from '@bcos-ts/protocol/ports'
 import { InvalidBackupError } from '@bcos-ts/storage-crud/internal'
+import type { BackupHeader } from '@bcos-ts/storage-crud/internal/backup'
 import { assertKnownFiles, levelEngine } from '@bcos-ts/storage-crud/internal/level'
 import { counted, writeDraft } from '../draft.ts'
 import type { DataEncryption } from '../encryption/data-encryption.ts'
@@ -16,6 +18,7 @@ import {
   assertStopped,
   assertStorage,
   databaseOf,
+  type RecordedParts,
   recordedParts,
   recordParts,
   removeHistory,
@@ -66,8 +69,7 @@ export async function restoreGroup(init: RestoreInit): Promise<number> {
     })
     check.finish(height, fromHex(hash))
   })()
-  const { parts } = last.header
-  const execution = parts && { execution: parts.map(String) }
+  const execution = partsAfter(last.header, recordedParts(dataFolder))
   if (storage.remote === undefined) {
     const path = databaseOf(dataFolder)
     const draft = `${path}.restoring`
@@ -82,9 +84,19 @@ export async function restoreGroup(init: RestoreInit): Promise<number> {
   } else {
     await assertStopped(dataFolder)
     await restoreServer(init, { rows, height })
-    recordParts(dataFolder, { ...execution })
+    recordParts(dataFolder, execution)
   }
   removeHistory(dataFolder)
   setLeftBehind(init, false)
   return height
+}
+
+/** The parts of a backup replace those of the folder. The folder may know later versions of contracts, which stay valid. */
+function partsAfter(header: BackupHeader, before: RecordedParts): RecordedParts {
+  return {
+    ...(header.parts && { execution: header.parts.map(String) }),
+    contracts: contractVersionsIn(header.contracts),
+    contractsOfGroup: before.contractsOfGroup ?? before.contracts,
+    height: undefined,
+  }
 }

@@ -37,6 +37,7 @@ export const SLOW_GUIDES = [
   'disk-encryption',
   'execution-differs',
   'public-node',
+  'upgrade-a-native-contract',
   'web-console',
 ].map(guide)
 

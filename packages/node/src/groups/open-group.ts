@@ -12,6 +12,7 @@ import { groupPartsOf } from '../parts/group-parts.ts'
 import { allowFormerMemberReads } from './former-member.ts'
 import type { GroupComponents, GroupContext } from './group-components.ts'
 import { createConsensus, startVoting } from './group-consensus.ts'
+import { contractUpkeep, createVersionExchange } from './group-contracts.ts'
 import {
   createClock,
   createDocuments,
@@ -59,6 +60,7 @@ async function wireGroup(context: GroupContext, resources: Startable[]): Promise
   const peerClock = createClock(context, { chain })
   const backups = openBackups(context, { chain, storage })
   resources.push(calls, backups, startUpkeep(context, { chain, storage, database }))
+  resources.push(contractUpkeep(context, chain))
 
   // Services: `createGroup` creates the pool, the synchronisation and the consensus, in this order.
   const group: Group = createGroup({
@@ -81,6 +83,7 @@ async function wireGroup(context: GroupContext, resources: Startable[]): Promise
     sync: (services) => createSync(context, { chain, executor, storage, peerClock }, services),
     consensus: (services) =>
       createConsensus(context, { chain, executor, peerClock, voting }, services),
+    contractVersions: createVersionExchange(context, chain),
     documents: ({ pool, sync }) => createDocuments(context, { chain, pool, sync }),
     clients: ({ pool }) => [createIdleBlockClient(context, { chain, pool })],
   })

@@ -130,30 +130,30 @@ function isSlow(engine: StorageEngine, storage: TableStorage): boolean {
   )
 }
 
+const MACHINE = 'virtual machine'
+
 /**
- * Records the own parts in the data folder. Throws `NODE_OTHER_PARTS` when the data were written with one that is
+ * Records an own storage and virtual machine in the data folder. Throws `NODE_OTHER_PARTS` when the data were written with one that is
  * missing now, because the node would continue with another state than its group.
  */
 export function keepParts(
   { dataFolder }: GroupSettings,
   parts: GroupParts,
-  { contracts, parts: module }: GroupComponents,
+  { parts: module }: GroupComponents,
 ): void {
   const isInFolder = parts.storageKind === 'folder'
   if (isInFolder) assertStorage({ dataFolder, storage: parts.storage })
-  const execution = [
-    ...(parts.virtualMachine === undefined ? [] : ['virtual machine']),
-    ...(contracts.extensions ?? []).map(({ address }) => `contract 0x${address.toString(16)}`),
-  ]
-  const missing = recordedParts(dataFolder).execution?.find((one) => !execution.includes(one))
-  if (missing !== undefined) {
+  const recorded = recordedParts(dataFolder).execution ?? []
+  const hasMachine = parts.virtualMachine !== undefined
+  if (!hasMachine && recorded.includes(MACHINE)) {
     const remedy =
       'name its module as parts.module in config.ini, or remove it from parts.json if all members do'
     throw new OtherPartsError(
       dataFolder,
-      `were written with an own ${missing}, which this node lacks; ${remedy}`,
+      `were written with an own ${MACHINE}, which this node lacks; ${remedy}`,
     )
   }
+  const execution = hasMachine ? [...new Set([MACHINE, ...recorded])] : recorded
   if (module !== undefined)
     recordParts(dataFolder, { execution, ...(isInFolder && { storage: parts.storage.name }) })
 }

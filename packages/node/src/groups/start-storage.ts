@@ -3,6 +3,7 @@ import { type Startable, startAll } from '@bcos-ts/common'
 import type { LanePool } from '@bcos-ts/executor'
 import { checkFeatures } from '../parts/features.ts'
 import type { GroupContext } from './group-components.ts'
+import { checkContracts } from './group-contracts.ts'
 import { lanesOf } from './group-threads.ts'
 import { keepParts, openStorage, type OpenStorage } from './open-storage.ts'
 
@@ -37,6 +38,7 @@ export async function startStorage(
   await startAll(inOrder)
   resources.push(...inOrder, votes)
   await opened.assertNotMoved()
+  checkContracts(context, storage.committedBlock() ?? 0)
   // Read before the genesis block is written, so that a new storage can be told from a used one.
   const knownBlock = opened.readKnownBlock()
   return { storage, database, votes, rowsOf, prefetcher, counts, lanes, knownBlock }

@@ -258,6 +258,7 @@ const OF_OWNERSHIP: readonly NativeFunction[] = [
 export const documents: NativeContract = {
   name: 'Documents',
   address: NativeNumber.documents,
+  extension: 'documents',
   summary: 'The hashes, parties and receipts of documents, whose content is not on the chain.',
   memory: 'calldata',
   unknown: (): number => refuse('There is no such function.'),

@@ -16,7 +16,6 @@ import {
   refusalOfSender,
   rightsKey,
 } from '@bcos-ts/protocol/internal'
-import { SUCCESSORS_ADDRESS } from '@bcos-ts/protocol/internal/contracts'
 import { DOCUMENTS_ADDRESS, memberOfNodeAccount } from '@bcos-ts/protocol/internal/documents'
 import { BALANCES_ADDRESS } from '@bcos-ts/protocol/internal/ethereum'
 import { retirementOf } from '@bcos-ts/protocol/internal/groups'
@@ -57,7 +56,7 @@ export class Gate implements GroupGate {
   refusalOf(origin: Address, to: Address | undefined): string | undefined {
     const group = this.#closed()
     const refusal = group && refusalOfSender(group, { origin, to }, this.#config)
-    if (group === undefined || refusal === undefined || !this.isDocuments(to)) return refusal
+    if (group === undefined || refusal === undefined || !this.#isDocuments(to)) return refusal
     return memberOfNodeAccount(group, origin, this.#context.suite) === undefined
       ? refusal
       : undefined
@@ -82,17 +81,12 @@ export class Gate implements GroupGate {
     )
   }
 
-  /** Whether this is the contract for successors. Other addresses cost no read. */
-  isSuccessors(address: Address): boolean {
-    return address === SUCCESSORS_ADDRESS && this.#hasOwners()
-  }
-
   #hasOwners(): boolean {
     return (this.#ownersExist ??= this.isClosed && hasOwnership(this.#context.tables))
   }
 
   /** Whether this is the contract of the extension `documents`. Other addresses cost no read. */
-  isDocuments(address: Address | undefined): boolean {
+  #isDocuments(address: Address | undefined): boolean {
     return (
       address === DOCUMENTS_ADDRESS &&
       committedConfig(this.#context.tables, EXTENSION_KEYS.documents) !== undefined
@@ -100,7 +94,7 @@ export class Gate implements GroupGate {
   }
 
   isAdministrative(to: Address | undefined): boolean {
-    if (this.isDocuments(to)) return true
+    if (this.#isDocuments(to)) return true
     if (to === BALANCES_ADDRESS && this.#context.hasEthereum !== true) return false
     return (to === GROUP_MEMBERS_ADDRESS || this.#administrative.has(to)) && this.isClosed
   }

@@ -150,6 +150,7 @@ const byVote = 'the own accounts of the sealers, by vote'
 export const groupMembers: NativeContract = {
   name: 'GroupMembers',
   address: NativeNumber.groupMembers,
+  extension: 'closed_group',
   summary: 'The members of a closed group, and the accounts that may write.',
   memory: 'calldata',
   unknown: ResultCode.unknownFunction,

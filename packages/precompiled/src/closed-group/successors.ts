@@ -62,6 +62,7 @@ export function successorCallIn(
 export const successors: NativeContract = {
   name: 'Successors',
   address: NativeNumber.successors,
+  extension: ['closed_group', 'ownership'],
   summary: 'Lets the successor of a retired account call in its name.',
   memory: 'calldata',
   unknown: (): number => refuse('There is no such function.'),

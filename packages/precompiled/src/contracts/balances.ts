@@ -145,6 +145,7 @@ const byVote = {
 export const ethereumBalances: NativeContract = {
   name: 'Balances',
   address: NativeNumber.balances,
+  extension: 'ethereum',
   summary:
     'Mints and burns the money of a group with the extension ethereum, and sets the price of gas.',
   memory: 'calldata',

@@ -28,8 +28,8 @@ import { watchingPromises } from './stray-promises.ts'
 import { TableGuard } from './table-guard.ts'
 
 export function checkedContract(contract: NativeContract): NativeContract {
-  const { address, extension } = contract
-  return { ...checkedFunctions(contract), address, ...(extension !== undefined && { extension }) }
+  const { address, extension = [], since = 0 } = contract
+  return { ...checkedFunctions(contract), address, extension, since }
 }
 
 function checkedFunctions<TSelf>(table: FunctionTable<TSelf>): FunctionTable<TSelf> {
@@ -120,6 +120,7 @@ function guardedMembers(frame: NativeFrame<unknown>): Partial<NativeFrame> {
   const guard = TableGuard.of(frame.tables)
   return {
     tables: guard.tables,
+    blockNumber: frame.seenBlockNumber ?? frame.blockNumber,
     parentHash: new Uint8Array(frame.parentHash),
     mayWork: (ms) => mayWork(asWork(ms)),
     // Only proposals count this work, but a mistake must fail the call in every execution.

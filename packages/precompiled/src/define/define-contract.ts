@@ -1,14 +1,28 @@
 // @own-chunk
 import { InvalidDeclarationError } from '../errors.ts'
 import { assertCustomAddress, nativeAddress } from '../framework/address.ts'
+import type { NativeFunction } from '../framework/declaration.ts'
+import { abiOf } from '../framework/describe.ts'
 import { refuse } from '../framework/refusal.ts'
+import { assertConditions } from '../versions/schedule.ts'
+import { withSource } from '../versions/source.ts'
 import type { ContractDefinition, DefinedContract, StateTypes } from './definition.ts'
 import { EventCodec } from './events.ts'
 import { assertName, parseEvent, parseFunction } from './parse.ts'
-import { definedFunction, type UntypedFunction } from './run-function.ts'
+import { type ContractParts, definedFunction, type UntypedFunction } from './run-function.ts'
 import { StateVariable } from './state.ts'
 
-const OF_CONTRACT = ['name', 'address', 'summary', 'extension', 'state', 'events', 'functions']
+const OF_CONTRACT = [
+  'name',
+  'address',
+  'summary',
+  'extension',
+  'since',
+  'sameResultsAs',
+  'state',
+  'events',
+  'functions',
+]
 const OF_FUNCTION = ['run', 'criticalFields', 'allowsDelegatedCalls', 'allowsStaticWrites']
 
 /**
@@ -34,7 +48,7 @@ export function defineContract<
   const TEvent extends string = never,
 >(definition: ContractDefinition<TState, TEvent, TSignature>): DefinedContract<TSignature, TEvent> {
   assertRecord(definition, 'the definition', OF_CONTRACT)
-  const { name, address, extension, functions, events = [] } = definition
+  const { name, address, extension, since, sameResultsAs, functions, events = [] } = definition
   const state: StateTypes = definition.state ?? {}
   const summary = definition.summary ?? `The native contract ${name}.`
   assertName(name, 'name')
@@ -56,20 +70,34 @@ export function defineContract<
     throw new InvalidDeclarationError(name, 'two events have the same name')
   const signatures: TSignature[] = []
   for (const signature in functions) signatures.push(signature)
-  return {
+  const contract: Omit<DefinedContract<TSignature, TEvent>, 'abi'> = {
     name,
     address,
     summary,
     ...(extension !== undefined && { extension }),
+    ...(since !== undefined && { since }),
+    ...(sameResultsAs !== undefined && { sameResultsAs }),
+    stateTypes: Object.fromEntries(parts.variables.map((one) => [one.name, one.type])),
     memory: 'calldata',
-    unknown: () => refuse(`${name} has no function with this selector`),
-    functions: signatures.map((signature) =>
-      definedFunction(parts, parseFunction(signature), untyped(signature, functions[signature])),
-    ),
+    unknown: withSource('refuses', () => refuse(`${name} has no function with this selector`)),
+    functions: signatures.map((signature) => functionOf(parts, signature, functions[signature])),
     signatures,
     events: [...events],
     eventAbi,
   }
+  assertConditions(contract)
+  // The type of the ABI follows from the same texts as its items.
+  // oxlint-disable-next-line typescript/no-unsafe-type-assertion
+  return { ...contract, abi: abiOf(contract) as never }
+}
+
+function functionOf(parts: ContractParts, signature: string, given: unknown): NativeFunction {
+  const [abi, definition] = [parseFunction(signature), untyped(signature, given)]
+  const { run, allowsDelegatedCalls = false, allowsStaticWrites = false } = definition
+  const defined = definedFunction(parts, abi, definition)
+  // oxlint-disable-next-line typescript/unbound-method -- the function only gets a property
+  withSource([signature, run, allowsDelegatedCalls, allowsStaticWrites], defined.run)
+  return defined
 }
 
 function untyped(signature: string, given: unknown): UntypedFunction {

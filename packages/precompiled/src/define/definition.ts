@@ -5,7 +5,7 @@
 import type { CryptoSuite } from '@bcos-ts/common/crypto'
 import type { ExtensionName } from '@bcos-ts/protocol'
 import type { NativeContract } from '../framework/declaration.ts'
-import type { Hex, InputsOf, IsView, NameIn, OutputOf, VariableOf } from './types.ts'
+import type { AbiOf, Hex, InputsOf, IsView, NameIn, OutputOf, VariableOf } from './types.ts'
 
 /** The state variables of a contract: for each name a type of the ABI, or `mapping(KEY => VALUE)`. */
 export type StateTypes = Readonly<Record<string, string>>
@@ -65,6 +65,10 @@ export interface ContractDefinition<TState, TEvent extends string, TSignature ex
   readonly summary?: string
   /** The contract exists only in groups with this extension. @default in all groups */
   readonly extension?: ExtensionName
+  /** The first block with this contract. It replaces an earlier version at its address, and takes over the state. @default 0 */
+  readonly since?: number
+  /** The fingerprint of earlier code, if this code gives the same result for every call. Nodes then take one for the other. */
+  readonly sameResultsAs?: string
   readonly state?: TState
   /** As in Solidity: `Sent(address indexed to, uint256 amount)`. */
   readonly events?: readonly TEvent[]
@@ -81,6 +85,8 @@ export interface DefinedContract<
   TSignature extends string = string,
   TEvent extends string = string,
 > extends NativeContract {
+  /** The ABI, from whose type `Contract.native` of the SDK derives arguments, results and events. */
+  readonly abi: Readonly<AbiOf<TSignature, TEvent>>
   readonly signatures: readonly TSignature[]
   readonly events: readonly TEvent[]
 }

@@ -4,6 +4,7 @@
  * @module
  */
 import { fromHex, toHex } from '@bcos-ts/common'
+import type { AbiParameter } from '@bcos-ts/protocol/abi'
 import { ResultCode } from '@bcos-ts/protocol/internal'
 import type { TableDefinition } from '@bcos-ts/protocol/ports'
 import { newRow, ownTable, putRow } from '../contracts/rows.ts'
@@ -20,9 +21,16 @@ export interface Access {
   toWrite(): NativeFrame
 }
 
+function typeText({ type, components }: AbiParameter): string {
+  const fields = components?.map((one) => `${typeText(one)} ${one.name}`.trim())
+  return fields === undefined ? type : type.replace('tuple', () => `(${fields.join(', ')})`)
+}
+
 /** Keys and values are hexadecimal text and keys are short, so that they fit into the columns of every SQL engine. */
 export class StateVariable {
   readonly name: string
+  /** The type in one spelling. The names of fields count, because two fields of one type could change places. */
+  readonly type: string
   readonly #table: TableDefinition
   readonly #keys: Codec | undefined
   readonly #value: Codec
@@ -31,6 +39,10 @@ export class StateVariable {
     assertName(name, 'state')
     const { keys, value } = parseVariable(text)
     this.name = name
+    this.type = keys.reduceRight(
+      (inner, key) => `mapping(${typeText(key)} => ${inner})`,
+      typeText(value),
+    )
     this.#table = { name: `native_${address.toString(16)}`, keyField: 'key', valueFields: 'value' }
     this.#keys = keys.length === 0 ? undefined : new Codec(keys)
     this.#value = new Codec([value])

@@ -2,6 +2,7 @@
  * Derives TypeScript types from the texts of a definition. `parse.ts` reads the same texts at run time.
  * @module
  */
+import type { AbiItem } from '@bcos-ts/protocol/abi'
 
 /** An address or bytes: `0x` and hexadecimal digits in lower case. */
 export type Hex = `0x${string}`
@@ -147,3 +148,47 @@ export type VariableOf<S, TIsView, TKeys extends unknown[] = []> =
     : TIsView extends true
       ? ReadableVariable<TKeys, Value<Trim<S>, 'decoded'>>
       : Variable<TKeys, Value<Trim<S>, 'decoded'>, Value<Trim<S>, 'to encode'>>
+
+type WithSize<T> =
+  T extends `${infer Sign extends 'u' | ''}int${infer Rest extends '' | `[${string}`}`
+    ? `${Sign}int256${Rest}`
+    : T
+
+/** A parameter as the ABI in JSON has it. */
+type AbiParameterOf<P> = {
+  readonly name: [NameOf<P>] extends [never] ? '' : NameOf<P>
+  readonly type: WithSize<FirstWord<Outside<P>>>
+} & (P extends `(${infer Rest}`
+  ? { readonly components: AbiParameters<ReadList<Rest>[0]> }
+  : unknown) &
+  (`${Outside<P> & string} ` extends `${string} indexed ${string}`
+    ? { readonly indexed: true }
+    : unknown)
+
+type AbiParameters<Ps> = { readonly [At in keyof Ps]: AbiParameterOf<Ps[At]> }
+
+type AbiFunction<S> = S extends string
+  ? {
+      readonly type: 'function'
+      readonly name: NameIn<S>
+      readonly stateMutability: IsView<S> extends true
+        ? FirstWord<Trim<AfterInputs<S>>>
+        : 'nonpayable'
+      readonly inputs: AbiParameters<Inputs<S>>
+      readonly outputs: AbiParameters<Inputs<AfterInputs<S>>>
+    }
+  : never
+
+type AbiEvent<S> = S extends string
+  ? {
+      readonly type: 'event'
+      readonly name: NameIn<S>
+      readonly anonymous: false
+      readonly inputs: AbiParameters<Inputs<S>>
+    }
+  : never
+
+/** The ABI of these functions and events, with the literal types from which the SDK and viem derive theirs. */
+export type AbiOf<TSignature, TEvent> = string extends TSignature
+  ? AbiItem[]
+  : (AbiFunction<TSignature> | AbiEvent<TEvent>)[]

@@ -7,6 +7,7 @@ import type { ByteText } from '@bcos-ts/common'
 import type { Address, ExtensionName, VersionRules } from '@bcos-ts/protocol'
 import type { AbiItem } from '@bcos-ts/protocol/abi'
 import type { NativeCall, NativeContext, StateTables } from '@bcos-ts/protocol/internal/ports'
+import { withSource } from '../versions/source.ts'
 import type { GasMeter, Operation } from './gas-meter.ts'
 import {
   type ArgumentsOf,
@@ -27,8 +28,13 @@ export interface NativeFrame<TSelf = undefined> {
   readonly suite: NativeContext['suite']
   /** Rules of the chain's format version. */
   readonly rules: VersionRules
-  /** The current block. Settings that become effective with it contain this number as `enable_num`. */
+  /**
+   * The current block. Settings that become effective with it contain this number as `enable_num`. In a read-only call,
+   * built-in contracts get the number of the next block, as in 2.x, and custom ones get `seenBlockNumber`.
+   */
   readonly blockNumber: number
+  /** The number that Solidity sees as `block.number`. */
+  readonly seenBlockNumber?: number
   /** Hash of the previous block, 32 bytes. */
   readonly parentHash: Uint8Array
   /** Time of the block, ms since 1970. */
@@ -177,8 +183,14 @@ export interface FunctionTable<TSelf> {
 export interface NativeContract extends FunctionTable<undefined> {
   /** Such as `0x1000`. Custom contracts use 0x5001 to 0xffff. */
   readonly address: number
-  /** The contract exists only in groups with this extension, from the block after a vote for it. @default in all groups */
-  readonly extension?: ExtensionName
+  /** The contract exists only in groups with this extension, or all of a list, from the block after the vote. @default in all groups */
+  readonly extension?: ExtensionName | readonly ExtensionName[]
+  /** The first block with this contract. It replaces an earlier version at its address, and takes over the state. @default 0 */
+  readonly since?: number
+  /** The fingerprint of earlier code, if this code gives the same result for every call. Nodes then take one for the other. */
+  readonly sameResultsAs?: string
+  /** The type of each state variable of `defineContract`, in one spelling. */
+  readonly stateTypes?: Readonly<Record<string, string>>
 }
 
 /** A type of object that contracts return, such as an open table. Addresses start at 0x10001. */
@@ -208,7 +220,7 @@ export function functionsOf<TSelf>(): DeclareFunction<TSelf> {
       charges: details.charges ?? [],
       existsIn: details.existsIn,
       criticalFields: criticalFields && ((args) => criticalFields(...args)),
-      run: (call, args) => spread(run, call, args),
+      run: withSource([signature, run], (call, args) => spread(run, call, args)),
     }
   }
 }

@@ -3,6 +3,8 @@
  * @module
  */
 import { type AbiItem, type AbiParameter, signatureOf } from '@bcos-ts/protocol/abi'
+import type { DefinedContract } from '../define/definition.ts'
+import type { AbiOf } from '../define/types.ts'
 import type { FunctionTable, NativeContract, NativeFunction, NativeObject } from './declaration.ts'
 import { freeName, freeNames, isReserved } from './solidity-names.ts'
 import { Structs } from './structs.ts'
@@ -10,6 +12,10 @@ import { Structs } from './structs.ts'
 type Described = FunctionTable<never>
 
 /** The ABI as in a JSON file, without functions with a non-canonical selector. */
+export function abiOf<TSignature extends string, TEvent extends string>(
+  contract: DefinedContract<TSignature, TEvent>,
+): AbiOf<TSignature, TEvent>
+export function abiOf(table: Described): AbiItem[]
 export function abiOf(table: Described): AbiItem[] {
   const events = table.eventAbi ?? (table.events ?? []).map(eventItem)
   return structuredClone([...callableOf(table).map(functionItem), ...events])

@@ -1,9 +1,10 @@
-import { type Address, isExtensionName, type VersionRules } from '@bcos-ts/protocol/internal'
+import type { VersionRules } from '@bcos-ts/protocol/internal'
 import type {
   NativeContext,
   NativeContracts,
   NativeSession,
 } from '@bcos-ts/protocol/internal/ports'
+import { contractsOfExtensions } from '../built-in.ts'
 import { isAdministrative } from '../closed-group/administration.ts'
 import { Gate } from '../closed-group/gate.ts'
 import { ethereumBalances } from '../contracts/balances.ts'
@@ -11,6 +12,7 @@ import { checkedContract } from '../custom/checked-contract.ts'
 import { TableGuard } from '../custom/table-guard.ts'
 import { InvalidDeclarationError } from '../errors.ts'
 import { rulesInForce } from '../extension-vote.ts'
+import { type Schedule, scheduleOf } from '../versions/schedule.ts'
 import { assertCustomAddress, nativeAddress } from './address.ts'
 import type { NativeContract } from './declaration.ts'
 import { Dispatcher } from './dispatch.ts'
@@ -20,13 +22,13 @@ import { Session } from './session.ts'
 export interface NativeContractsInit {
   /** The contracts of every 2.x chain: `builtInContracts(crypto)`. */
   readonly builtIn: readonly NativeContract[]
-  /** Custom contracts at 0x5001 to 0xffff. Every node of the chain needs the same ones. */
+  /** Custom contracts at 0x5001 to 0xffff. Every node of the chain needs the same ones. The versions of a contract share its address, and differ in `since`. */
   readonly extensions?: readonly NativeContract[]
 }
 
 /**
- * Creates the native contracts of a chain. Throws `PRECOMPILED_INVALID_DECLARATION` when two have the same address or a
- * custom one is outside its range.
+ * Creates the native contracts of a chain. Throws `PRECOMPILED_INVALID_DECLARATION` when two begin at the same address and
+ * block, when a version changes the type of a variable, or when a custom one is outside its range.
  */
 export function createNativeContracts(init: NativeContractsInit): NativeContracts {
   const { builtIn, extensions = [] } = init
@@ -36,19 +38,17 @@ export function createNativeContracts(init: NativeContractsInit): NativeContract
 }
 
 function assemble(init: NativeContractsInit, isGuarded: boolean): NativeContracts {
-  const byAddress = new Map<Address, NativeContract>()
-  for (const contract of init.builtIn) add(byAddress, contract)
-  for (const contract of init.extensions ?? []) {
-    assertCustomAddress(contract.name, contract.address)
-    add(byAddress, contract)
-  }
+  const all = [...init.builtIn, ...(init.extensions ?? [])]
+  for (const contract of init.extensions ?? []) assertFree(contract, init.builtIn)
+  // Invalid versions must throw now, and not in the first block.
+  scheduleOf(all)
   const administrative = new Set(
     [...init.builtIn, ethereumBalances]
       .filter(isAdministrative)
       .map(({ address }) => nativeAddress(address)),
   )
   const dispatchers = new Map<NativeContext['suite'], Dispatcher>()
-  const byRules = new Map<VersionRules, ReadonlyMap<Address, NativeContract>>()
+  const byRules = new Map<VersionRules, Schedule>()
   // Groups with the extension `ethereum` open a session for each transaction on the same tables.
   const ofTables = new WeakMap<NativeContext['tables'], { gate: Gate; rules: VersionRules }>()
   return {
@@ -57,7 +57,7 @@ function assemble(init: NativeContractsInit, isGuarded: boolean): NativeContract
       context.tables.skipConditionChecks()
       let dispatcher = dispatchers.get(context.suite)
       if (dispatcher === undefined) {
-        dispatcher = new Dispatcher(context.suite, byAddress.values())
+        dispatcher = new Dispatcher(context.suite, all)
         dispatchers.set(context.suite, dispatcher)
       }
       let known = ofTables.get(context.tables)
@@ -66,40 +66,28 @@ function assemble(init: NativeContractsInit, isGuarded: boolean): NativeContract
         ofTables.set(context.tables, known)
       }
       const { gate, rules } = known
-      let contracts = byRules.get(rules)
-      if (contracts === undefined) {
-        contracts = withoutLater(byAddress, rules, init.extensions ?? [])
-        byRules.set(rules, contracts)
-      }
+      let schedule = byRules.get(rules)
+      if (schedule === undefined) byRules.set(rules, (schedule = scheduleFor(rules, init)))
       const guard = isGuarded ? TableGuard.of(context.tables) : undefined
       if (guard !== undefined) guard.onSharedTable = context.onSharedTable
-      return new Session({ context, rules, contracts, dispatcher, gate, guard })
+      return new Session({ context, rules, schedule, dispatcher, gate, guard })
     },
   }
 }
 
 /** The contracts of this format version, and all custom ones. */
-function withoutLater(
-  all: ReadonlyMap<Address, NativeContract>,
+function scheduleFor(
   { laterContracts }: VersionRules,
-  extensions: readonly NativeContract[],
-): ReadonlyMap<Address, NativeContract> {
-  const isThere = (one: NativeContract): boolean =>
-    !laterContracts.includes(one.address) || extensions.includes(one)
-  return new Map([...all].filter(([, contract]) => isThere(contract)))
+  { builtIn, extensions = [] }: NativeContractsInit,
+): Schedule {
+  const ofFormat = builtIn.filter(({ address }) => !laterContracts.includes(address))
+  return scheduleOf([...new Set([...contractsOfExtensions, ...ofFormat]), ...extensions])
 }
 
-function add(byAddress: Map<Address, NativeContract>, contract: NativeContract): void {
-  const address = nativeAddress(contract.address)
-  if (contract.extension !== undefined && !isExtensionName(contract.extension)) {
-    throw new InvalidDeclarationError(
-      contract.name,
-      `there is no extension ${String(contract.extension)}`,
-    )
-  }
-  const other = byAddress.get(address)
-  if (other !== undefined) {
-    throw new InvalidDeclarationError(contract.name, `its address belongs to ${other.name}`)
-  }
-  byAddress.set(address, contract)
+/** A custom contract cannot be a later version of a built-in one, which every node must execute alike. */
+function assertFree({ name, address }: NativeContract, builtIn: readonly NativeContract[]): void {
+  assertCustomAddress(name, address)
+  const other = builtIn.find((one) => one.address === address)
+  if (other !== undefined)
+    throw new InvalidDeclarationError(name, `its address belongs to ${other.name}`)
 }

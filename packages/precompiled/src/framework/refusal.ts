@@ -1,5 +1,6 @@
 import { type ByteText, InvariantViolation, isBcosError } from '@bcos-ts/common/internal'
 import type { VersionRules } from '@bcos-ts/protocol'
+import { withSource } from '../versions/source.ts'
 
 /** Message of all failures without their own (protocol/native-contracts §6). */
 const UNSPECIFIED_FAILURE = 'PrecompiledError'
@@ -31,6 +32,9 @@ export class Refusal extends Error {
 export function refuse(text: ByteText = UNSPECIFIED_FAILURE): never {
   throw new Refusal(text)
 }
+
+// Nearly every custom contract uses this function, and a bundle has it in the file of that contract.
+withSource('refuse', refuse)
 
 /** Throws a `Refusal` of the storage layer. */
 export function refuseAsStorage(text: ByteText): never {

@@ -2,11 +2,9 @@ import { assert, bytesArgument, EMPTY_BYTES } from '@bcos-ts/common/internal'
 import {
   type Address,
   type ExtensionName,
-  GROUP_MEMBERS_ADDRESS,
   hasExtension,
   type VersionRules,
 } from '@bcos-ts/protocol/internal'
-import { BALANCES_ADDRESS } from '@bcos-ts/protocol/internal/ethereum'
 import type {
   NativeCall,
   NativeContext,
@@ -15,17 +13,13 @@ import type {
   SuccessorCall,
 } from '@bcos-ts/protocol/internal/ports'
 import { runByVote } from '../closed-group/administration.ts'
-import { documents } from '../closed-group/documents.ts'
 import type { Gate } from '../closed-group/gate.ts'
-import { groupMembers } from '../closed-group/group-members.ts'
-import { successors } from '../closed-group/successors.ts'
-import { ethereumBalances } from '../contracts/balances.ts'
 import { ParallelFunctions } from '../contracts/parallel-functions.ts'
-import { committedConfig } from '../contracts/system-config.ts'
 import { assertMayAdminister } from '../contracts/unmanaged-contracts.ts'
 import type { TableGuard } from '../custom/table-guard.ts'
-import { hasOwnership } from '../ownership.ts'
+import { committedValues, hasOwnership } from '../ownership.ts'
 import { asAdministrator, hasSafeRules } from '../safe-rules.ts'
+import { type Schedule, versionInForce } from '../versions/schedule.ts'
 import type {
   FunctionTable,
   NativeContract,
@@ -44,7 +38,7 @@ import type { ArgumentValue } from './signature.ts'
 export interface SessionInit {
   readonly context: NativeContext
   readonly rules: VersionRules
-  readonly contracts: ReadonlyMap<Address, NativeContract>
+  readonly schedule: Schedule
   readonly dispatcher: Dispatcher
   readonly gate: Gate
   /** Only chains with custom contracts have one. */
@@ -57,7 +51,8 @@ export class Session implements NativeSession {
   readonly objects: ObjectRegistry = new ObjectRegistry()
   readonly #context: NativeContext
   readonly #rules: VersionRules
-  readonly #contracts: ReadonlyMap<Address, NativeContract>
+  readonly #schedule: Schedule
+  readonly #blockNumber: number
   readonly #dispatcher: Dispatcher
   readonly #guard: TableGuard | undefined
   #functions: ParallelFunctions | undefined
@@ -67,7 +62,8 @@ export class Session implements NativeSession {
     this.#context = init.context
     this.#guard = init.guard
     this.#rules = init.rules
-    this.#contracts = init.contracts
+    this.#schedule = init.schedule
+    this.#blockNumber = init.context.blockNumber ?? init.context.tables.parentNumber + 1
     this.#dispatcher = init.dispatcher
   }
 
@@ -149,24 +145,15 @@ export class Session implements NativeSession {
       this.#parallelFunctions.open(address, bytesArgument(input, 'input'))
   }
 
-  #contractAt(address: Address): NativeContract | undefined {
-    if (address === BALANCES_ADDRESS && this.#context.hasEthereum === true) return ethereumBalances
-    if (this.gate.isDocuments(address)) return documents
-    if (this.gate.isSuccessors(address)) return successors
-    if (address !== GROUP_MEMBERS_ADDRESS) return this.#registeredAt(address)
-    return this.gate.isClosed ? groupMembers : undefined
-  }
-
   /** Only the address of a contract that names an extension costs a read. */
-  #registeredAt(address: Address): NativeContract | undefined {
-    const contract = this.#contracts.get(address)
-    if (contract?.extension === undefined) return contract
-    return this.#hasExtension(contract.extension) ? contract : undefined
+  #contractAt(address: Address): NativeContract | undefined {
+    const versions = this.#schedule.get(address)
+    return versions && versionInForce(versions, this.#blockNumber, this.#hasExtension)
   }
 
-  #hasExtension(name: ExtensionName): boolean {
-    const config = (key: string) => committedConfig(this.#context.tables, key)?.value
-    return hasExtension(name, { rules: this.#rules, config })
+  readonly #hasExtension = (name: ExtensionName): boolean => {
+    if (name === 'ethereum') return this.#context.hasEthereum === true
+    return hasExtension(name, { rules: this.#rules, config: committedValues(this.#context.tables) })
   }
 
   #callObject(call: NativeCall): NativeOutcome {
@@ -190,6 +177,7 @@ export class Session implements NativeSession {
       suite,
       rules,
       blockNumber,
+      seenBlockNumber: this.#blockNumber,
       parentHash,
       timestamp: this.#context.timestamp,
       origin,

@@ -25,6 +25,7 @@ export function hiddenAsset(proofs: NativeHiddenTransfers): NativeContract {
   return {
     name: 'HiddenAsset',
     address: NativeNumber.hiddenAsset,
+    extension: 'hidden_transfers',
     summary: 'Assets with encrypted balances and payments, and an auditor as an option.',
     memory: 'calldata',
     unknown: 'empty',

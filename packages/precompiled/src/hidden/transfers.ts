@@ -46,6 +46,7 @@ export function hiddenTransfers(proofs: NativeHiddenTransfers): NativeContract {
   return {
     name: 'HiddenTransfers',
     address: NativeNumber.hiddenTransfers,
+    extension: 'hidden_transfers',
     summary: 'Verifies transfers with hidden amounts, and signatures of hidden members of a ring.',
     memory: 'calldata',
     unknown: 'empty',

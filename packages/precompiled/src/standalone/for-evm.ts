@@ -33,10 +33,10 @@ export function forEvm(contract: DefinedContract): StandaloneContract {
   }
 }
 
-/** The native contracts of a group that has only this one, and the extension that it needs. */
+/** The native contracts of a group that has only this one from its first block on, whatever extension it needs. */
 export function aloneInGroup(contract: DefinedContract): NativeContracts {
   if (!Array.isArray(contract?.signatures))
     throw new InvalidArgumentError('contract', 'must be a result of defineContract')
-  const { extension: _, ...inEveryGroup } = contract
+  const { extension: _, since: __, ...inEveryGroup } = contract
   return createNativeContracts({ builtIn: [], extensions: [inEveryGroup] })
 }

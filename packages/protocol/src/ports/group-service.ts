@@ -1,4 +1,5 @@
 import type { ByteText } from '@bcos-ts/common'
+import type { GroupContractVersions } from '../contract-versions.ts'
 import type { DocumentService } from '../documents/ports.ts'
 import type { HashText, NodeId } from '../primitives.ts'
 import type { Amop } from './amop.ts'
@@ -30,6 +31,8 @@ export interface GroupService {
   readonly inspector?: StateInspector | undefined
   /** Transactions, events and tokens by address and time. */
   readonly index?: ChainIndex | undefined
+  /** The custom native contracts of the members, for the JSON-RPC methods. It can change in any release. */
+  readonly contractVersions?: GroupContractVersions | undefined
   /** The content of documents, for the JSON-RPC methods. It can change in any release. */
   readonly documents?: DocumentService | undefined
   /**

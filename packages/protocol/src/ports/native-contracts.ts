@@ -12,6 +12,8 @@ export interface NativeContext {
   readonly rules?: VersionRules | undefined
   /** Hash of the parent block, 32 bytes. */
   readonly parentHash: Uint8Array
+  /** The number that Solidity sees as `block.number`: in a read-only call, that of the latest block. @default the block after that of the tables */
+  readonly blockNumber?: number | undefined
   /** Time of the block, ms since 1970. */
   readonly timestamp?: bigint | undefined
   /** Whether the chain uses the gas prices of `evm.enable_free_storage`. */

@@ -12,6 +12,8 @@ export const P2pModule = {
   idle: 64,
   documents: 65,
   forwarding: 66,
+  /** The versions of custom native contracts. */
+  contractVersions: 67,
 } as const
 
 /** `(groupId << 16) | moduleId`. Modules of the node use group 0. */

@@ -8,7 +8,7 @@ const names = [...methods.keys(), ...ethereumDeclarations.keys()].toSorted()
 it.each([
   [
     'node',
-    'eth_newPendingTransactionFilter getBlockLanes getConsensusProgress getConsensusStatus getExecutionDifference getGroupPeers getNodeIDList getNodeInfo getPbftView getPeers getPendingTransactions getPendingTxSize getSyncStatus getTransactionTimes queryGroupStatus queryPeers txpool_content txpool_contentFrom txpool_status',
+    'eth_newPendingTransactionFilter getBlockLanes getConsensusProgress getConsensusStatus getContractVersions getExecutionDifference getGroupPeers getNodeIDList getNodeInfo getPbftView getPeers getPendingTransactions getPendingTxSize getSyncStatus getTransactionTimes queryGroupStatus queryPeers txpool_content txpool_contentFrom txpool_status',
   ],
   [
     'trace',

@@ -5,6 +5,7 @@
 import type { Declaration, RoutedMethod } from '../method.ts'
 import * as chain from './chain.ts'
 import { getCommitProof } from './commit-proof.ts'
+import { getContractVersions } from './contract-versions.ts'
 import * as documents from './documents.ts'
 import * as execution from './execution.ts'
 import { getExtensions } from './extensions.ts'
@@ -64,6 +65,7 @@ const TABLE: Readonly<Record<string, BuiltInMethod>> = {
   getCommitProof: { access: 'read', target: 'group', method: getCommitProof },
   getConsensusProgress: { access: 'node', target: 'group', method: status.getConsensusProgress },
   getConsensusStatus: { access: 'node', target: 'group', method: status.getConsensusStatus },
+  getContractVersions: { access: 'node', target: 'group', method: getContractVersions },
   getDocumentCopies: { access: 'read', target: 'group', method: documents.getDocumentCopies },
   getDocumentPiece: { access: 'documents', target: 'group', method: documents.getDocumentPiece },
   getEpochSealersList: { access: 'read', target: 'group', method: chain.getEpochSealersList },

@@ -45,8 +45,10 @@ export interface BackupHeader {
   readonly hash: string
   /** Only rows that were written after this block; -1 for a full backup. */
   readonly since: number
-  /** The own contracts and virtual machine without which a node cannot continue this chain. */
+  /** The own parts, such as a virtual machine, without which a node cannot continue this chain. */
   readonly parts?: readonly string[]
+  /** The versions of custom native contracts that the node had. */
+  readonly contracts?: readonly unknown[]
 }
 
 /** Encrypts the pieces of a backup. */
@@ -65,7 +67,7 @@ export interface Backup {
 const TITLE = 'bcos-ts backup 1'
 const ENCRYPTED_TITLE = 'bcos-ts encrypted backup 1'
 const TITLE_BYTES_MAX = 100
-const HEADER_BYTES_MAX = 4096
+const HEADER_BYTES_MAX = 131_072
 const DIGEST_BYTES = 32
 const PIECE_BYTES = 1_048_576
 const PIECE_NAME = utf8('backup')

@@ -103,6 +103,19 @@ export const FINDINGS_ZH: Readonly<Record<string, string>> = {
   clockBehind: '比其他成员慢 {seconds} 秒',
   clockAhead: '比其他成员快 {seconds} 秒',
   clockRemedy: '请让所有主机通过时间服务器（NTP）校时。',
+  groupContracts: '群组 {group}：预编译合约',
+  contractsEqual: '已报告的 {count} 个节点完全一致',
+  contractsReady: '全部 {count} 个节点都有从区块 {block} 起生效的版本；当前高度为 {height}',
+  contractLacking: '本节点有 {contract} 从区块 {block} 起生效的版本，而以下节点没有：{names}',
+  contractExtra: '本节点缺少 {contract} 从区块 {block} 起生效的版本，而以下节点有：{names}',
+  contractOtherCode:
+    '{contract} 从区块 {block} 起生效的版本，在以下节点上的代码与本节点不同：{names}',
+  contractsComingRemedy:
+    '请在区块 {block} 之前让所有节点使用同一个部件模块并重启；当前高度为 {height}。如果来不及，请在所有节点上把该版本的“since”改为更晚的区块。',
+  contractsPastRemedy:
+    '该区块已经过去。请让与多数共识节点不同的节点改用这些共识节点的模块并重启，否则它们会在第一个结果不同的区块处停止。',
+  contractsUnreported: '有版本将从区块 {block} 起生效，但尚不清楚以下节点是否具备该版本：{names}',
+  contractsUnreportedRemedy: '请在该区块之前用同一个部件模块启动这些节点。C++ 节点无法加载该模块。',
   engineRests: '没有交易时，共识引擎“{engine}”可能处于空闲状态',
   onlySealers: '没有交易时，只有共识节点能看到视图切换',
   notWorking: '当前未轮到本节点参与共识',

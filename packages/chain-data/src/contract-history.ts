@@ -1,0 +1,83 @@
+/**
+ * Stops a node whose custom native contracts would execute its stored blocks differently. Such a node would continue, but no
+ * node with empty data could follow the chain.
+ * @module
+ */
+import type { Startable } from '@bcos-ts/common'
+import {
+  type ContractVersion,
+  type VersionDifference,
+  versionDifferences,
+} from '@bcos-ts/protocol/internal/parts'
+import type { BlockStore } from '@bcos-ts/protocol/ports'
+import { OtherPartsError } from './errors.ts'
+import { type RecordedParts, recordedParts, recordParts } from './group-data.ts'
+
+/** The data of a group, and the contracts with which a node starts on them. */
+export interface ContractHistory {
+  readonly dataFolder: string
+  readonly versions: readonly ContractVersion[]
+  /** Whether another process, such as a twin, can add blocks without this folder. */
+  readonly isShared: boolean
+}
+
+/** Records the versions in the data folder. Throws `NODE_OTHER_PARTS` if they differ from those of the stored blocks. */
+export function keepContracts(history: ContractHistory, height: number): void {
+  const { dataFolder, versions, isShared } = history
+  const record = recordedParts(dataFolder)
+  const knownHeight = isShared ? Math.min(height, record.height ?? height) : height
+  const differencesTo = (recorded: readonly ContractVersion[]) =>
+    versionDifferences(recorded, versions, knownHeight)
+  const [first] = height === 0 ? [] : differencesTo(record.contracts ?? assumedOf(record, versions))
+  // A node that has missed an upgrade has checked each of its blocks against its group, whose versions are the right ones.
+  const { contractsOfGroup } = record
+  if (first !== undefined && (!contractsOfGroup || differencesTo(contractsOfGroup).length > 0))
+    throw new OtherPartsError(dataFolder, reasonOf(first, record, height))
+  const execution = record.execution?.filter((one) => !ADDRESS.test(one)) ?? []
+  recordParts(dataFolder, { execution, contracts: versions, height: isShared ? height : undefined })
+}
+
+/** A record of release 0.5.0 has only the address of each contract, such as `contract 0x5100`. */
+const ADDRESS = /^contract (0x[\da-f]+)$/
+
+/** What a record without versions says. If it names no contract either, it says nothing. */
+function assumedOf(
+  { execution = [] }: RecordedParts,
+  versions: readonly ContractVersion[],
+): readonly ContractVersion[] {
+  const addresses = execution.flatMap((one) => ADDRESS.exec(one)?.slice(1).map(Number) ?? [])
+  if (addresses.length === 0) return versions
+  return addresses.flatMap((address) => {
+    const own = versions.filter((one) => one.address === address)
+    return own.length > 0 ? own : [{ address, since: 0, fingerprint: '' }]
+  })
+}
+
+function reasonOf(
+  { address, since, kind }: VersionDifference,
+  { contracts = [] }: RecordedParts,
+  height: number,
+): string {
+  const contract = `contract 0x${address.toString(16)}`
+  const version = since === 0 ? contract : `${contract} in its version of block ${since}`
+  const later = `a "since" above ${height}, which all nodes get before that block`
+  if (kind === 'lacking')
+    return `were written with an own ${version}, which this node lacks; name its module as parts.module in config.ini, and keep every version that has begun in "contracts", with its "since"`
+  if (kind === 'extra')
+    return `have blocks up to ${height} that were executed without the ${version}, so this node would execute them differently; give it ${later}`
+  const { fingerprint } = contracts.find((one) => one.address === address && one.since === since)!
+  return `were written with other code of the ${version}, so this node would execute their blocks differently; put that code back, and add the change as a new version with ${later}. If the change alters no result, give the version sameResultsAs: '${fingerprint}'`
+}
+
+/** Keeps in the record of shared data how far this process has brought them: when a version begins, and at the stop. */
+export function followContracts(
+  { dataFolder, versions, isShared }: ContractHistory,
+  chain: Pick<BlockStore, 'height' | 'onCommit'>,
+): Startable {
+  const note = (height: number): void => void (isShared && recordParts(dataFolder, { height }))
+  const beginnings = new Set(versions.map(({ since }) => since))
+  const stopFollowing = chain.onCommit(({ block: { header } }) => {
+    if (beginnings.has(header.number)) note(header.number)
+  })
+  return { start: () => {}, stop: () => (stopFollowing(), note(chain.height())) }
+}

@@ -1,0 +1,110 @@
+/// <reference types="node" />
+/**
+ * Reads the variables that a function uses from outside. JavaScript hides them, and the inspector of Node.js shows them.
+ * The session stays within this thread, and opens no port.
+ * @module
+ */
+import type { Debugger, Runtime, Session } from 'node:inspector'
+
+export type Code = (...args: never[]) => unknown
+
+/** Where a function was written, and what it can see there. */
+export interface Closure {
+  /** Equal for the functions of one file; empty for a function of the engine. */
+  readonly script: string
+  /** The outer variables that any function of its scopes uses, without the global ones. */
+  readonly variables: ReadonlyMap<string, unknown>
+}
+
+/** The inspector finds a value only by an expression, so values pass through this global variable. */
+const HATCH = 'bcos-ts: inspected value'
+
+/** Runs `work` with a reader of closures. */
+export function withClosures<T>(work: (closureOf: (code: Code) => Closure) => T): T {
+  return withSession((session) => work((code) => inspect(session, code)))
+}
+
+const files = new Map<string, string>([['', '']])
+
+/** The URL of the file of a script. Listing the scripts of a process is slow, so each list is kept. */
+export function fileOf(script: string): string {
+  if (!files.has(script)) {
+    withSession((session) => {
+      session.on('Debugger.scriptParsed', ({ params }) => files.set(params.scriptId, params.url))
+      post(session, 'Debugger.enable')
+    })
+  }
+  return files.get(script) ?? ''
+}
+
+function withSession<T>(work: (session: Session) => T): T {
+  const session = new (process.getBuiltinModule('node:inspector').Session)()
+  session.connect()
+  try {
+    return work(session)
+  } finally {
+    Reflect.deleteProperty(globalThis, HATCH)
+    session.disconnect()
+  }
+}
+
+function inspect(session: Session, code: Code): Closure {
+  const hatch = `globalThis[${JSON.stringify(HATCH)}]`
+  Reflect.set(globalThis, HATCH, code)
+  const { result }: Runtime.EvaluateReturnType = post(session, 'Runtime.evaluate', {
+    expression: hatch,
+  })
+  const { internalProperties = [] }: Runtime.GetPropertiesReturnType = post(
+    session,
+    'Runtime.getProperties',
+    { objectId: result.objectId, ownProperties: true },
+  )
+  const internal = (name: string) => internalProperties.find((one) => one.name === name)?.value
+  const location: Debugger.Location | undefined = internal('[[FunctionLocation]]')?.value
+  const objectId = internal('[[Scopes]]')?.objectId
+  if (location === undefined || objectId === undefined) return { script: '', variables: new Map() }
+  const functionDeclaration = `function () { ${hatch} = this }`
+  post(session, 'Runtime.callFunctionOn', { objectId, functionDeclaration })
+  const scopes: ArrayLike<{ description: string; object: object }> = Reflect.get(globalThis, HATCH)
+  const outermostFirst = Array.from(scopes)
+    .filter(({ description }) => description !== 'Global')
+    .toReversed()
+  return {
+    script: location.scriptId,
+    variables: new Map(outermostFirst.flatMap(({ object }) => Object.entries(object))),
+  }
+}
+
+/** A session within a thread answers before `post` returns. */
+// oxlint-disable-next-line typescript/no-explicit-any
+function post(session: Session, method: string, parameters: object = {}): any {
+  const outcome: { error?: Error | null; answer?: object | undefined } = {}
+  session.post(method, parameters, (error, answer) => Object.assign(outcome, { error, answer }))
+  if (outcome.error) throw outcome.error
+  return outcome.answer
+}
+
+/**
+ * Those of `names` that the text of a function does not declare itself. The engine decides it: the text is compiled inside
+ * a scope with these variables, and never runs. The scope then keeps only those that the text uses.
+ */
+export function freeNamesOf(
+  text: string,
+  names: readonly string[],
+  closureOf: (code: Code) => Closure,
+): readonly string[] {
+  if (names.length === 0) return names
+  const { compileFunction } = process.getBuiltinModule('node:vm')
+  // The text of a method is an expression only inside an object.
+  for (const expression of [text, `{ ${text} }`]) {
+    try {
+      const probe: Code = compileFunction(`return () => (${expression})`, [...names])()
+      const { variables } = closureOf(probe)
+      return names.filter((name) => variables.has(name))
+    } catch (error) {
+      if (!(error instanceof Error) || error.name !== 'SyntaxError') throw error
+    }
+  }
+  // `import.meta` and private members compile only in their own place.
+  return names
+}
