@@ -5,7 +5,12 @@
 export * from './index.ts'
 export { backupDownloads } from './backup-downloads.ts'
 export { Forwarder, type ForwardingRoutes } from './dispatch/forwarder.ts'
-export { type GroupMethod, type NodeMethod, validateMethod } from './own-methods.ts'
+export {
+  type GroupMethod,
+  type NodeMethod,
+  type ParamNames,
+  validateMethod,
+} from './own-methods.ts'
 export { isAddressRange } from '@bcos-ts/secure-link/internal'
 export type { AccessRules } from './access/gate.ts'
 export { isSafeKeyUrl, readIssuerKeys } from './access/key-source.ts'

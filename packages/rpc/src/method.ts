@@ -148,6 +148,9 @@ export interface ParamTypes {
 
 export type ParamLetter = keyof ParamTypes
 
+/** The letter of each type that a declaration can name. */
+export const LETTERS = { integer: 'i', string: 's', boolean: 'b', object: 'o', array: 'a' } as const
+
 export interface Method {
   /** Empty: parameters are not checked. */
   readonly params: readonly ParamLetter[]

@@ -4,28 +4,30 @@
  */
 import { InvariantViolation, messageOf, readyOf, recordOf, toHex } from '@bcos-ts/common/internal'
 import type { CryptoSuite } from '@bcos-ts/protocol'
+import type { JsonTypes, ParamsOf } from '@bcos-ts/protocol/internal/methods'
 import type { JsonValue } from '@bcos-ts/protocol/json'
 import type { GroupService, NodeService } from '@bcos-ts/protocol/ports'
 import { OwnMethodError, RpcError } from './errors.ts'
-import { memberGroupOf, method, type RoutedMethod } from './method.ts'
+import { LETTERS, memberGroupOf, method, type RoutedMethod } from './method.ts'
 import { methods } from './methods/index.ts'
 
-const LETTERS = { integer: 'i', string: 's', boolean: 'b', object: 'o', array: 'a' } as const
+/** The types of a method's parameters, such as `['string', 'integer']`. */
+export type ParamNames = readonly (keyof JsonTypes)[]
 
-interface Declared {
+interface Declared<TParams> {
   /** Types of the parameters. Other requests get error -32602. */
-  readonly params: readonly (keyof typeof LETTERS)[]
+  readonly params: TParams
 }
 
 /**
  * A method about the node. Its result must be JSON, in which bytes become hexadecimal text with `0x`, and a `bigint`
  * becomes decimal text. An exception with an integer `code` keeps its code, message and `data`. Any other becomes error -32603, with a textual code in `data.code`.
  */
-export interface NodeMethod extends Declared {
+export interface NodeMethod<TParams extends ParamNames = ParamNames> extends Declared<TParams> {
   readonly isOfGroup?: false
   run(
     context: { readonly node: NodeService; readonly suite: CryptoSuite },
-    params: readonly JsonValue[],
+    params: ParamsOf<TParams>,
   ): unknown
 }
 
@@ -33,11 +35,11 @@ export interface NodeMethod extends Declared {
  * A method about a group. Clients send the id of the group before the declared parameters. The limits and the allow
  * list of the group apply, and the method runs on the thread of the group.
  */
-export interface GroupMethod extends Declared {
+export interface GroupMethod<TParams extends ParamNames = ParamNames> extends Declared<TParams> {
   readonly isOfGroup: true
   run(
     context: { readonly group: GroupService; readonly suite: CryptoSuite },
-    params: readonly JsonValue[],
+    params: ParamsOf<TParams>,
   ): unknown
 }
 

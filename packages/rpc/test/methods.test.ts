@@ -1,3 +1,4 @@
+import * as added from '@bcos-ts/protocol/internal/methods'
 import { INDEX_METHODS } from '@bcos-ts/protocol/internal/ports'
 import { describe, expect, it } from 'vitest'
 import { isOfGroup, methods } from '../src/methods/index.ts'
@@ -19,25 +20,8 @@ describe('the table of methods', () => {
 
   it('has no others but the additions of this implementation', () => {
     const additions = [
-      'getBalance',
+      ...Object.values(added).flatMap((one) => ('params' in one ? [one.name] : [])),
       ...Object.values(INDEX_METHODS),
-      'callAtBlock',
-      'getBlockLanes',
-      'getCommitProof',
-      'getConsensusProgress',
-      'getContractVersions',
-      'getExecutionDifference',
-      'getExtensions',
-      'beginDocument',
-      'checkDocuments',
-      'getDocumentCopies',
-      'getDocumentPiece',
-      'putDocumentPiece',
-      'getTableRows',
-      'getTables',
-      'getTransactionTimes',
-      'getTransactionTrace',
-      'sendRawTransactionAndHold',
     ]
     const names = [...declared.map((one) => one.method), ...additions]
     expect([...methods.keys()].toSorted()).toEqual(names.toSorted())

@@ -6,6 +6,7 @@ export * from './index.ts'
 export { exportReport, usableAnchors, verifyReport } from './evidence/report.ts'
 export { parseSealerList } from './evidence/sealer-list.ts'
 export { localTransport, trustingFetch } from './transports/http.ts'
+export { ask } from './client/ask.ts'
 export { pacedTransport } from './client/paced-transport.ts'
 export {
   credentialHeaders,

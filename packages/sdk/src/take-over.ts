@@ -118,7 +118,7 @@ async function attempt(move: Move, send: () => Promise<Partial<Move>>): Promise<
 
 async function moveCoin({ client, account }: NativeUser, to: string): Promise<Move[]> {
   if ((await client.getEthereumChainId()) === undefined) return []
-  const value = BigInt(String(await client.request('getBalance', `0x${account.address}`)))
+  const value = await client.getBalance(account.address)
   if (value === 0n) return []
   const payer = {
     ...account,

@@ -123,29 +123,22 @@ it('lets everybody log out and in', async () => {
 
 const wordsOf = (text: string): string[] => text.match(/\S+/g) ?? []
 
-it('passes these methods to the node, and no others', async () => {
-  const found: Record<string, string[]> = {}
-  for (const method of [...methods.keys(), 'eth_call', 'constructor'].toSorted()) {
-    const roles = await rolesOf('/api/rpc', { method })
-    if (roles !== '') (found[roles] ??= []).push(method)
+it('passes a method to the node by its declared rights, and no other method', async () => {
+  const clerks = 'developer administrator clerk'
+  const byAccess = {
+    read: USERS,
+    node: USERS,
+    trace: USERS,
+    send: DEVELOPERS,
+    documents: `${clerks} auditor`,
+    management: '',
   }
-  expect(found).toEqual({
-    [USERS]: wordsOf(`
-      call callAtBlock findBalances findContracts findEvents findRowChanges findTokens findTransactions
-      findTransfers getAddressInfo getBatchReceiptsByBlockHashAndRange
-      getBatchReceiptsByBlockNumberAndRange getBlockByHash getBlockByNumber getBlockHashByNumber
-      getBlockHeaderByHash getBlockHeaderByNumber getBlockLanes getBlockNumber getClientVersion
-      getCode getCommitProof getConsensusProgress getConsensusStatus getContractVersions getDocumentCopies getEpochSealersList
-      getExecutionDifference getExtensions getGroupList getGroupPeers getIndexStatus getNodeIDList
-      getNodeInfo getObserverList getPbftView getPeers getPendingTxSize getSealerList getSyncStatus
-      getSystemConfigByKey getTableRows getTables getTotalTransactionCount
-      getTransactionByBlockHashAndIndex getTransactionByBlockNumberAndIndex getTransactionByHash
-      getTransactionByHashWithProof getTransactionReceipt getTransactionReceiptByHashWithProof
-      getTransactionTrace queryGroupStatus`),
-    [DEVELOPERS]: ['sendRawTransaction', 'sendRawTransactionAndHold'],
-    'developer administrator clerk': ['beginDocument', 'putDocumentPiece'],
-    'developer administrator clerk auditor': ['getDocumentPiece'],
-  })
+  for (const [method, { access, web: rule }] of methods) {
+    const expected = rule === undefined ? byAccess[access] : { none: '', upload: clerks }[rule]
+    expect([method, await rolesOf('/api/rpc', { method })]).toEqual([method, expected])
+  }
+  for (const method of ['eth_call', 'constructor'])
+    expect(await rolesOf('/api/rpc', { method })).toBe('')
 })
 
 it('passes four fields of a request to the node', async () => {

@@ -104,7 +104,7 @@ export const COIN_COMMANDS: readonly ConsoleCommand[] = [
     run: async (session, args) => {
       await assertCoin(session)
       const account = args.optional('account') ?? `0x${(await session.user()).account.address}`
-      return coinsOutput(await session.client.request('getBalance', account))
+      return coinsOutput(await session.client.getBalance(account))
     },
   },
   {

@@ -2,7 +2,7 @@
  * Sends the change of an auditor in the name of the asset's creator, and says why a sender is not taken for that.
  * @module
  */
-import { isBcosError, recordOf } from '@bcos-ts/common/internal'
+import { isBcosError } from '@bcos-ts/common/internal'
 import { replaceHiddenAuditor } from '@bcos-ts/privacy'
 import { SUCCESSORS_ADDRESS } from '@bcos-ts/protocol/internal/contracts'
 import { GroupSignature, HiddenSignature } from '@bcos-ts/protocol/internal/hidden'
@@ -30,8 +30,8 @@ async function addressFrom(
 
 /** Throws `CONSOLE_STATE` in a group where a contract of `asset create` is the creator itself. */
 async function assertCreatorsCount(session: Session, asset: string): Promise<void> {
-  const known = recordOf(await session.ask('getExtensions'))
-  const missing = NEEDED.filter((name) => recordOf(known[name])['isOn'] !== true).join(' ')
+  const known = await session.client.getExtensions()
+  const missing = NEEDED.filter((name) => known[name]?.isOn !== true).join(' ')
   if (missing === '') return
   throw new ConsoleStateError(
     asset,

@@ -15,7 +15,7 @@ import type { PbftHost } from '@bcos-ts/consensus'
 import type { InterpreterInit } from '@bcos-ts/evm-adapter'
 import type { NativeContract } from '@bcos-ts/precompiled'
 import type { ConsensusEngine, StorageEngine, VirtualMachine } from '@bcos-ts/protocol/ports'
-import type { OwnMethods } from '@bcos-ts/rpc/internal'
+import type { GroupMethod, NodeMethod, OwnMethods, ParamNames } from '@bcos-ts/rpc/internal'
 import type { GroupSettings } from '../config/group-settings.ts'
 
 /** What an engine needs from the node. */
@@ -55,7 +55,25 @@ export interface Parts {
   readonly rpcMethods?: OwnMethods | undefined
 }
 
-/** Gives the parts their types. The node checks them when it loads the module. */
-export function defineParts(parts: Parts): Parts {
+/** Methods whose `run` gets the parameters that their `params` name. */
+type TypedMethods<TParams extends Readonly<Record<string, ParamNames>>> = {
+  readonly [Name in keyof TParams]: { readonly params: TParams[Name] } & (
+    | Omit<NodeMethod<NoInfer<TParams[Name]>>, 'params'>
+    | Omit<GroupMethod<NoInfer<TParams[Name]>>, 'params'>
+  )
+}
+
+/**
+ * Gives the parts their types. The node checks them when it loads the module. A client gets the types of the methods from
+ * that of the result: `client.methods<typeof parts>()`.
+ */
+export function defineParts<
+  const TParams extends Readonly<Record<string, ParamNames>>,
+  const TMethods = OwnMethods,
+>(
+  parts: Omit<Parts, 'rpcMethods'> & {
+    readonly rpcMethods?: (TMethods & TypedMethods<TParams>) | undefined
+  },
+): Omit<Parts, 'rpcMethods'> & { readonly rpcMethods?: TMethods | undefined } {
   return parts
 }

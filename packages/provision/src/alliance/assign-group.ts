@@ -1,16 +1,18 @@
-/**
- * Assigns a group to one node of an organisation. The organisation's other nodes stop executing the group only once
- * that node has its role, blocks and documents. So the command can be interrupted and repeated at any point.
- * @module
- */
 import {
   type AllianceView,
   type GroupView,
   RefusedError,
   stopText,
 } from '@bcos-ts/alliance/internal'
-import { type Clock, isBcosError, recordOf, type Timers, until } from '@bcos-ts/common/internal'
+import { type Clock, isBcosError, type Timers, until } from '@bcos-ts/common/internal'
+/**
+ * Assigns a group to one node of an organisation. The organisation's other nodes stop executing the group only once
+ * that node has its role, blocks and documents. So the command can be interrupted and repeated at any point.
+ * @module
+ */
+import * as declared from '@bcos-ts/protocol/internal/methods'
 import { Client, type Transport } from '@bcos-ts/sdk'
+import { ask } from '@bcos-ts/sdk/internal'
 import { localTokenOf, nodeTransport } from '@bcos-ts/shell/internal'
 import { connectAgent } from './connect-agent.ts'
 import { followAgent } from './follow-agent.ts'
@@ -166,13 +168,16 @@ async function untilDocumentsAreThere(
   group: number,
   { clock, timers, onProgress }: AssignParts,
 ): Promise<void> {
-  const transport = transportOf(folder)
-  const { documents } = recordOf(await transport.request('getExtensions', [group]))
+  const client = new Client({ transport: transportOf(folder), groupId: group })
+  const { documents } = await client.getExtensions()
   const startMs = clock.nowMs()
   let best = { lacking: Infinity, atMs: startMs }
   await until({ timers, periodMs: DOCUMENT_CHECK_MS }, async () => {
-    if (recordOf(documents)['isOn'] !== true) return true
-    const lacking = await transport.request('checkDocuments', [group]).then(lackingIn, unknownCount)
+    if (documents?.isOn !== true) return true
+    const lacking = await ask(client, declared.checkDocuments).then(
+      ({ missing, unread }) => missing.length + unread,
+      unknownCount,
+    )
     const nowMs = clock.nowMs()
     if (lacking === 0 && nowMs - startMs >= DOCUMENT_AGE_MS) return true
     if (lacking !== best.lacking || lacking === 0) best = { lacking, atMs: nowMs }
@@ -186,12 +191,7 @@ async function untilDocumentsAreThere(
     )
     return false
   })
-  await transport.close()
-}
-
-function lackingIn(check: unknown): number {
-  const { missing, unread } = recordOf(check)
-  return (Array.isArray(missing) ? missing.length : 0) + Number(unread ?? 0)
+  await client.close()
 }
 
 function unknownCount(error: unknown): number {

@@ -1,5 +1,5 @@
 import { assertNoFormerNode, hasDatabase, readData } from '@bcos-ts/chain-data/internal'
-import { isBcosError, recordOf } from '@bcos-ts/common/internal'
+import { isBcosError } from '@bcos-ts/common/internal'
 import type { StoredGroup } from '@bcos-ts/node/internal'
 import { EXTENSION_KEYS, type ExtensionName, SystemTableName } from '@bcos-ts/protocol/internal'
 import { extensionNames, extensionsOf } from '@bcos-ts/protocol/internal/groups'
@@ -53,10 +53,10 @@ export async function readExtensions(
 
 async function running(client: Client): Promise<GroupExtensions | undefined> {
   try {
-    const known = recordOf(await client.request('getExtensions'))
+    const known = await client.getExtensions()
     const permission = new Permission({ client, account: generateAccount(await client.suite()) })
     return {
-      names: new Set(NAMES.filter((name) => recordOf(known[name])['isOn'] === true)),
+      names: new Set(NAMES.filter((name) => known[name]?.isOn === true)),
       chainId: await client.getEthereumChainId(),
       height: await client.getBlockNumber(),
       sealerCount: (await client.getSealerList()).length,

@@ -1,14 +1,16 @@
+import { decodeBackup, WITHOUT_BLOCKS } from '@bcos-ts/chain-data/internal'
+import { isBcosError, systemClock, textToUtf8 } from '@bcos-ts/common/internal'
+import type { NodeFiles, StoredGroup } from '@bcos-ts/node/internal'
+import { SystemTableName, userTable } from '@bcos-ts/protocol/internal'
+import { tableOwnerKey } from '@bcos-ts/protocol/internal/groups'
 /**
  * Finds the tables from before the extension `safe_rules` that every account can still write.
  * @module
  */
-import { decodeBackup, WITHOUT_BLOCKS } from '@bcos-ts/chain-data/internal'
-import { isBcosError, recordOf, systemClock, textToUtf8 } from '@bcos-ts/common/internal'
-import type { NodeFiles, StoredGroup } from '@bcos-ts/node/internal'
-import { SystemTableName, userTable } from '@bcos-ts/protocol/internal'
-import { tableOwnerKey } from '@bcos-ts/protocol/internal/groups'
+import * as declared from '@bcos-ts/protocol/internal/methods'
 import { downloadChain } from '@bcos-ts/recovery/internal'
 import { type Client, generateAccount, Permission } from '@bcos-ts/sdk'
+import { ask } from '@bcos-ts/sdk/internal'
 import { urlOfNode } from '../url-of-node.ts'
 
 const PAGE = 1000
@@ -42,13 +44,16 @@ export async function openTablesOf(
 /** `undefined` if the node cannot list tables, as with encryption. */
 async function unownedInList(client: Client): Promise<readonly string[] | undefined> {
   const unowned: string[] = []
-  for (let after: unknown = ''; typeof after === 'string';) {
-    const { tables, next } = recordOf(await client.request('getTables', after, PAGE))
-    if (!Array.isArray(tables)) return undefined
-    for (const { name, owner } of tables.map(recordOf)) {
-      if (typeof name === 'string' && owner === undefined) unowned.push(name)
-    }
-    after = next
+  for (let after: string | null | undefined = ''; typeof after === 'string';) {
+    const page: declared.ResultOf<typeof declared.getTables> = await ask(
+      client,
+      declared.getTables,
+      after,
+      PAGE,
+    )
+    if (page === null) return undefined
+    for (const { name, owner } of page.tables) if (owner === undefined) unowned.push(name)
+    after = page.next
   }
   return unowned
 }

@@ -2,7 +2,7 @@
  * Writes the proposal of an extension, after a node has confirmed that its group can have it.
  * @module
  */
-import { bareHex, isBcosError, recordOf } from '@bcos-ts/common/internal'
+import { bareHex, isBcosError } from '@bcos-ts/common/internal'
 import {
   decodeExtensionProposal,
   encodeClosedGroup,
@@ -154,19 +154,19 @@ export async function assertPossible(
   client: Client,
   { name, ...included }: Pick<ExtensionProposal, 'name' | 'hasDirectCalls' | 'extensions'>,
 ): Promise<void> {
-  const known = await client.request('getExtensions').catch((error: unknown) => {
+  const known = await client.getExtensions().catch((error: unknown) => {
     if (isBcosError(error, 'SDK_RPC_ERROR') && error.details['rpcCode'] === UNKNOWN_METHOD)
-      return {}
+      return undefined
     throw error
   })
   const needed = [name, ...extensionsOf(included)]
-  const unknown = needed.find((one) => recordOf(known)[one] === undefined)
+  const unknown = needed.find((one) => known?.[one] === undefined)
   if (unknown !== undefined) {
     throw new ProbeFailedError(
       `the node does not know the extension ${unknown}: it is a C++ node or an older release; run this release on it`,
     )
   }
-  const { obstacle } = recordOf(recordOf(known)[name])
+  const obstacle = known?.[name]?.obstacle
   if (typeof obstacle !== 'string') return
   throw new ProbeFailedError(`the group cannot switch ${name} on: ${obstacle}`)
 }

@@ -4,7 +4,7 @@
  */
 import { existsSync } from 'node:fs'
 import { dirname, join, resolve } from 'node:path'
-import { bareHex, concatBytes, fromHex, recordOf, toHex } from '@bcos-ts/common/internal'
+import { bareHex, concatBytes, fromHex, toHex } from '@bcos-ts/common/internal'
 import { type CryptoSuite, type Signer, signWith } from '@bcos-ts/crypto/internal'
 import { curveOf, type EcKeyPair } from '@bcos-ts/crypto/internal/key-file'
 import { isPkcs11Uri, openPrivateKey } from '@bcos-ts/crypto/internal/pkcs11'
@@ -137,8 +137,8 @@ async function withOwner(
 async function assertAgentCanGoOn(node: string, { proposal }: SignedProposal, client: Client) {
   const isOfMember = existsSync(memberPath(dirname(resolve(node)), 'settings'))
   if (proposal.name !== 'safe_rules' || !isOfMember) return
-  const known = recordOf(await client.request('getExtensions'))
-  if (recordOf(known['closed_group'])['isOn'] === true) return
+  const known = await client.getExtensions()
+  if (known['closed_group']?.isOn === true) return
   throw new ProbeFailedError('close this group of the alliance first: bcos-ts group close --help')
 }
 

@@ -5,29 +5,14 @@ import { isRepeatable, setOf } from './rights.ts'
 
 const names = [...methods.keys(), ...ethereumDeclarations.keys()].toSorted()
 
-it.each([
-  [
-    'node',
-    'eth_newPendingTransactionFilter getBlockLanes getConsensusProgress getConsensusStatus getContractVersions getExecutionDifference getGroupPeers getNodeIDList getNodeInfo getPbftView getPeers getPendingTransactions getPendingTxSize getSyncStatus getTransactionTimes queryGroupStatus queryPeers txpool_content txpool_contentFrom txpool_status',
-  ],
-  [
-    'trace',
-    'debug_traceBlockByHash debug_traceBlockByNumber debug_traceCall debug_traceTransaction getTransactionTrace',
-  ],
-  ['management', 'addPeers erasePeers generateGroup recoverGroup removeGroup startGroup stopGroup'],
-  [
-    'send',
-    'eth_sendRawTransaction eth_sendRawTransactionSync eth_sendTransaction eth_sign eth_signTransaction sendRawTransaction sendRawTransactionAndGetProof sendRawTransactionAndHold',
-  ],
-  ['documents', 'beginDocument checkDocuments getDocumentPiece putDocumentPiece'],
-])('gives the set %s to these methods of both dialects', (set, expected) => {
-  expect(names.filter((name) => setOf(name) === set).join(' ')).toBe(expected)
-})
-
-it('withholds no answer that changes a filter or a subscription', () => {
-  expect(names.filter((name) => setOf(name) === 'read' && !isRepeatable(name)).join(' ')).toBe(
-    'eth_getFilterChanges eth_newBlockFilter eth_newFilter eth_subscribe eth_uninstallFilter eth_unsubscribe',
-  )
+it('gives each method of both dialects the rights that methods.txt shows', async () => {
+  const lines = names.map((name) => {
+    const set = setOf(name)
+    const web = methods.get(name)?.web
+    const notes = [set === 'read' && !isRepeatable(name) && 'keeps state', web && `web: ${web}`]
+    return `${[name.padEnd(42) + set, ...notes].filter(Boolean).join(', ')}\n`
+  })
+  await expect(lines.join('')).toMatchFileSnapshot('../../vectors/methods.txt')
 })
 
 it.each([

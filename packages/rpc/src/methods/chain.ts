@@ -1,17 +1,19 @@
-/**
- * Methods about a group and its blocks (protocol/json-rpc §6, §11).
- * @module
- */
 import { to0x } from '@bcos-ts/common'
 import { type Block, sortNodeIds } from '@bcos-ts/protocol/internal'
 import { ETHEREUM_CHAIN_ID_KEY, GAS_PRICE_KEY } from '@bcos-ts/protocol/internal/ethereum'
 import { OWNER_KEY } from '@bcos-ts/protocol/internal/groups'
+/**
+ * Methods about a group and its blocks (protocol/json-rpc §6, §11).
+ * @module
+ */
+import * as declared from '@bcos-ts/protocol/internal/methods'
 import type { BlockStore } from '@bcos-ts/protocol/ports'
 import { RpcError } from '../errors.ts'
 import { memberGroupOf, method, type Method } from '../method.ts'
 import { parseAddress, parseBlockNumber, parseHash } from '../params.ts'
 import { blockView, fullBlockView, headerView } from '../views/block.ts'
 import { quantity } from '../views/format.ts'
+import { implement } from './added.ts'
 
 /** Settings that clients may read. */
 const READABLE_CONFIG: ReadonlySet<string> = new Set([
@@ -145,7 +147,6 @@ export const getBlockHeaderByHash: Method = method(
   },
 )
 
-/** Wei of the coin of the extension `ethereum`. Only in this implementation. */
-export const getBalance: Method = method(['i', 's'], (call, [groupId, address]) =>
+export const getBalance: Method = implement(declared.getBalance, (call, [groupId, address]) =>
   quantity(memberGroupOf(call, groupId).chain.accountOf(parseAddress(address)).balance),
 )

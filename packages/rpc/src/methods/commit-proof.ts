@@ -1,9 +1,13 @@
 import { to0x } from '@bcos-ts/common'
-import { memberGroupOf, method, type Method } from '../method.ts'
+import * as declared from '@bcos-ts/protocol/internal/methods'
+import { memberGroupOf, type Method } from '../method.ts'
 import { parseHash } from '../params.ts'
+import { implement } from './added.ts'
 
-/** Only in this implementation: the commit votes for the newest block; `null` for any other hash, and without a proof. */
-export const getCommitProof: Method = method(['i', 's'], (call, [groupId, hash]) => {
-  const proof = memberGroupOf(call, groupId).sync.commitProof(parseHash(hash))
-  return proof === undefined ? null : to0x(proof)
-})
+export const getCommitProof: Method = implement(
+  declared.getCommitProof,
+  (call, [groupId, hash]) => {
+    const proof = memberGroupOf(call, groupId).sync.commitProof(parseHash(hash))
+    return proof === undefined ? null : to0x(proof)
+  },
+)

@@ -1,23 +1,24 @@
-/**
- * The content of documents (protocol/documents §6). Only in this implementation.
- * @module
- */
 import { bareHex, InvariantViolation, messageOf, to0x } from '@bcos-ts/common/internal'
 import {
   DOCUMENT_PAGE,
   type DocumentService,
   PIECE_BYTES,
 } from '@bcos-ts/protocol/internal/documents'
-import type { JsonValue } from '@bcos-ts/protocol/json'
+/**
+ * The content of documents (protocol/documents §6). Only in this implementation.
+ * @module
+ */
+import * as declared from '@bcos-ts/protocol/internal/methods'
 import { RpcError } from '../errors.ts'
-import { type Call, memberGroupOf, method, type Method } from '../method.ts'
+import { type Call, memberGroupOf, type Method } from '../method.ts'
 import { parseAddress, parseBytes } from '../params.ts'
+import { implement } from './added.ts'
 
-async function using(
+async function using<T>(
   call: Call,
   groupId: number,
-  use: (documents: DocumentService) => JsonValue | Promise<JsonValue>,
-): Promise<JsonValue> {
+  use: (documents: DocumentService) => T | Promise<T>,
+): Promise<T> {
   const { documents } = memberGroupOf(call, groupId)
   if (documents === undefined)
     throw new RpcError('RPC_DOCUMENT', 'this server keeps no documents; ask the node')
@@ -45,26 +46,33 @@ function pieceOf(text: string): Uint8Array {
 }
 
 /** Says nothing about content, so it is an ordinary reading method. */
-export const getDocumentCopies: Method = method(['i', 's'], (call, [groupId, list]) =>
-  using(call, groupId, (documents) => {
-    const ids = list === '' ? [] : list.split(',', DOCUMENT_PAGE + 1)
-    requireValid(ids.length <= DOCUMENT_PAGE)
-    const member = documents.member()
-    return { member: member && `0x${member}`, copies: ids.map((id) => documents.copyOf(idOf(id))) }
-  }),
+export const getDocumentCopies: Method = implement(
+  declared.getDocumentCopies,
+  (call, [groupId, list]) =>
+    using(call, groupId, (documents) => {
+      const ids = list === '' ? [] : list.split(',', DOCUMENT_PAGE + 1)
+      requireValid(ids.length <= DOCUMENT_PAGE)
+      const member = documents.member()
+      return {
+        member: member && `0x${member}`,
+        copies: ids.map((id) => documents.copyOf(idOf(id))),
+      }
+    }),
 )
 
-export const beginDocument: Method = method(['i', 's', 's'], (call, [groupId, account, manifest]) =>
-  using(
-    call,
-    groupId,
-    async (documents) =>
-      `0x${await documents.begin(parseAddress(account), pieceOf(manifest), call.caller.client)}`,
-  ),
+export const beginDocument: Method = implement(
+  declared.beginDocument,
+  (call, [groupId, account, manifest]) =>
+    using(
+      call,
+      groupId,
+      async (documents) =>
+        `0x${await documents.begin(parseAddress(account), pieceOf(manifest), call.caller.client)}`,
+    ),
 )
 
-export const putDocumentPiece: Method = method(
-  ['i', 's', 'i', 's'],
+export const putDocumentPiece: Method = implement(
+  declared.putDocumentPiece,
   (call, [groupId, id, index, piece]) =>
     using(call, groupId, async (documents) => {
       await documents.put(idOf(id), index, pieceOf(piece))
@@ -72,11 +80,14 @@ export const putDocumentPiece: Method = method(
     }),
 )
 
-export const getDocumentPiece: Method = method(['i', 's', 'i'], (call, [groupId, id, index]) => {
-  requireValid(index >= 0)
-  return using(call, groupId, async (documents) => to0x(await documents.piece(idOf(id), index)))
-})
+export const getDocumentPiece: Method = implement(
+  declared.getDocumentPiece,
+  (call, [groupId, id, index]) => {
+    requireValid(index >= 0)
+    return using(call, groupId, async (documents) => to0x(await documents.piece(idOf(id), index)))
+  },
+)
 
-export const checkDocuments: Method = method(['i'], (call, [groupId]) =>
+export const checkDocuments: Method = implement(declared.checkDocuments, (call, [groupId]) =>
   using(call, groupId, (documents) => documents.check()),
 )

@@ -1,15 +1,17 @@
+import { isBcosError, to0x } from '@bcos-ts/common'
+import { TransactionStatus } from '@bcos-ts/protocol'
+import type { JsonObject, JsonValue } from '@bcos-ts/protocol/internal/json'
 /**
  * Methods for read-only calls and transactions (protocol/pushes §1, protocol/json-rpc §14).
  * @module
  */
-import { isBcosError, to0x } from '@bcos-ts/common'
-import { TransactionStatus } from '@bcos-ts/protocol'
-import type { JsonObject, JsonValue } from '@bcos-ts/protocol/internal/json'
+import * as declared from '@bcos-ts/protocol/internal/methods'
 import type { CallRequest, CallResult, SubmissionOutcome } from '@bcos-ts/protocol/internal/ports'
 import { RpcError } from '../errors.ts'
 import { memberGroupOf, method, type Method, type SubmissionKind } from '../method.ts'
 import { parseAddress, parseBytes, parseQuantity } from '../params.ts'
 import { quantity } from '../views/format.ts'
+import { implement } from './added.ts'
 import { OF_2X, pusherOf, refusalError } from './submission.ts'
 
 /** A member as text. Numbers are converted. */
@@ -46,9 +48,8 @@ export const call: Method = method(['i', 'o'], (context, [groupId, request]) => 
   return result instanceof Promise ? result.then(view) : view(result)
 })
 
-/** `call` on the state after an earlier block. `null` when the node does not have that state. */
-export const callAtBlock: Method = method(
-  ['i', 'o', 'i'],
+export const callAtBlock: Method = implement(
+  declared.callAtBlock,
   async (context, [groupId, request, block]) => {
     const { chain, inspector } = memberGroupOf(context, groupId)
     const { from, to, data } = callRequest(request)
@@ -77,8 +78,8 @@ export const sendRawTransactionAndGetProof: Method = sending(true)
 const HELD_MS = 8000
 
 /** Answers with the hash when enough nodes have the transaction, also for a repeated one. A refusal ends the wait. */
-export const sendRawTransactionAndHold: Method = method(
-  ['i', 's'],
+export const sendRawTransactionAndHold: Method = implement(
+  declared.sendRawTransactionAndHold,
   async (context, [groupId, text]) => {
     const group = memberGroupOf(context, groupId)
     let isMined = false

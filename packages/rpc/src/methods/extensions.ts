@@ -6,10 +6,11 @@ import {
   settingsInMark,
 } from '@bcos-ts/protocol/internal'
 import { extensionNames } from '@bcos-ts/protocol/internal/groups'
-import { memberGroupOf, method, type Method } from '../method.ts'
+import * as declared from '@bcos-ts/protocol/internal/methods'
+import { memberGroupOf, type Method } from '../method.ts'
+import { implement } from './added.ts'
 
-/** The extensions that this node knows: whether the group has each, and why no vote can switch it on. */
-export const getExtensions: Method = method(['i'], (call, [groupId]) => {
+export const getExtensions: Method = implement(declared.getExtensions, (call, [groupId]) => {
   const { chain } = memberGroupOf(call, groupId)
   const [mark = new Uint8Array()] = chain.header(0)?.extraData ?? []
   const { isFreeStorage, hasHiddenTransfers } = settingsInMark(fromUtf8(mark))

@@ -1,9 +1,10 @@
+import { to0x, toHex } from '@bcos-ts/common'
+import type { JsonObject, JsonValue } from '@bcos-ts/protocol/internal/json'
 /**
  * State of consensus and synchronisation (protocol/json-rpc §9, §10).
  * @module
  */
-import { to0x, toHex } from '@bcos-ts/common'
-import type { JsonObject, JsonValue } from '@bcos-ts/protocol/internal/json'
+import * as declared from '@bcos-ts/protocol/internal/methods'
 import {
   type ConsensusStatus,
   type ExecutionDifference,
@@ -15,6 +16,7 @@ import {
 import { RpcError } from '../errors.ts'
 import { type Call, activeGroupOf, method, type Method } from '../method.ts'
 import { quantity } from '../views/format.ts'
+import { implement } from './added.ts'
 import { existingNumber } from './chain.ts'
 
 export const getPbftView: Method = method(['i'], (call, [groupId]) => {
@@ -74,7 +76,9 @@ export const getConsensusStatus: Method = method(['i'], (call, [groupId]): JsonV
   return [pbft, status.views.map(({ nodeId, view }) => ({ nodeId, view }))]
 })
 
-function sealerView(sealer: SealerProgress): JsonObject {
+type Progress = NonNullable<declared.ResultOf<typeof declared.getConsensusProgress>>
+
+function sealerView(sealer: SealerProgress): Progress['sealers'][number] {
   return {
     nodeId: sealer.nodeId,
     isSelf: sealer.isSelf,
@@ -89,7 +93,7 @@ function sealerView(sealer: SealerProgress): JsonObject {
 }
 
 /** Consensus is then inactive, whatever its engine. */
-function haltedView(call: Call, group: GroupService, difference: ExecutionDifference): JsonObject {
+function haltedView(call: Call, group: GroupService, difference: ExecutionDifference): Progress {
   const { height, expectedHash, file, row, receipt } = difference
   const places = [
     ...(row === null ? [] : [`first row that differs: ${row.table}[${row.key}]`]),
@@ -120,51 +124,52 @@ function haltedView(call: Call, group: GroupService, difference: ExecutionDiffer
   }
 }
 
-/** Only in this implementation: the report on a block with another result on this node; `null` without one. */
-export const getExecutionDifference: Method = method(['i'], (call, [groupId]): JsonValue => {
-  const difference = activeGroupOf(call, groupId).sync.difference()
-  if (difference === undefined) return null
-  const view: JsonValue = JSON.parse(JSON.stringify(difference))
-  return view
-})
+export const getExecutionDifference: Method = implement(
+  declared.getExecutionDifference,
+  (call, [groupId]) => {
+    const difference = activeGroupOf(call, groupId).sync.difference()
+    if (difference === undefined) return null
+    const view: JsonObject = JSON.parse(JSON.stringify(difference))
+    return view
+  },
+)
 
-/**
- * Only in this implementation: what the group needs for its next block; `null` when the engine does not support this.
- */
-export const getConsensusProgress: Method = method(['i'], (call, [groupId]): JsonValue => {
-  const group = activeGroupOf(call, groupId)
-  const difference = group.sync.difference()
-  if (difference !== undefined) return haltedView(call, group, difference)
-  const progress = group.consensus.progress?.()
-  if (progress === undefined) return null
-  return {
-    groupId: group.id,
-    nodeId: call.node.nodeId,
-    height: progress.height,
-    view: progress.view,
-    toView: progress.toView,
-    leader: progress.leader ?? null,
-    quorum: progress.quorum,
-    stage: progress.stage,
-    missing: progress.missing,
-    lock: progress.lock === undefined ? null : { ...progress.lock },
-    proposal: progress.proposal ?? null,
-    patienceMs: progress.patienceMs ?? null,
-    pendingTransactions: group.pool.size(),
-    clockOffsetMs: group.clockOffsetMs?.() ?? null,
-    sealers: progress.sealers.map(sealerView),
-  }
-})
+export const getConsensusProgress: Method = implement(
+  declared.getConsensusProgress,
+  (call, [groupId]) => {
+    const group = activeGroupOf(call, groupId)
+    const difference = group.sync.difference()
+    if (difference !== undefined) return haltedView(call, group, difference)
+    const progress = group.consensus.progress?.()
+    if (progress === undefined) return null
+    return {
+      groupId: group.id,
+      nodeId: call.node.nodeId,
+      height: progress.height,
+      view: progress.view,
+      toView: progress.toView,
+      leader: progress.leader ?? null,
+      quorum: progress.quorum,
+      stage: progress.stage,
+      missing: progress.missing,
+      lock: progress.lock === undefined ? null : { ...progress.lock },
+      proposal: progress.proposal ?? null,
+      patienceMs: progress.patienceMs ?? null,
+      pendingTransactions: group.pool.size(),
+      clockOffsetMs: group.clockOffsetMs?.() ?? null,
+      sealers: progress.sealers.map(sealerView),
+    }
+  },
+)
 
-/**
- * Only in this implementation: which transactions of a block can run at the same time; `null` when the executor does not
- * support this.
- */
-export const getBlockLanes: Method = method(['i', 's'], (call, [groupId, number]): JsonValue => {
-  const group = activeGroupOf(call, groupId)
-  const segments = group.segments?.(existingNumber(group.chain, number))
-  return segments?.map(({ start, end, units = null }) => ({ start, end, units })) ?? null
-})
+export const getBlockLanes: Method = implement(
+  declared.getBlockLanes,
+  (call, [groupId, number]) => {
+    const group = activeGroupOf(call, groupId)
+    const segments = group.segments?.(existingNumber(group.chain, number))
+    return segments?.map(({ start, end, units = null }) => ({ start, end, units })) ?? null
+  },
+)
 
 export const getSyncStatus: Method = method(['i'], (call, [groupId]) => {
   const { id, chain, pool, sync } = activeGroupOf(call, groupId)

@@ -1,55 +1,51 @@
+import { type ByteText, textToUtf8, utf8ToText } from '@bcos-ts/common'
+import { SystemTableName, userTable } from '@bcos-ts/protocol/internal'
+import { tableOwnerKey } from '@bcos-ts/protocol/internal/groups'
 /**
  * Lists the tables of applications and their rows. Only in this implementation; contracts find rows only by their key.
  * @module
  */
-import { type ByteText, textToUtf8, utf8ToText } from '@bcos-ts/common'
-import { SystemTableName, userTable } from '@bcos-ts/protocol/internal'
-import { tableOwnerKey } from '@bcos-ts/protocol/internal/groups'
-import type { JsonObject, JsonValue } from '@bcos-ts/protocol/internal/json'
+import * as declared from '@bcos-ts/protocol/internal/methods'
 import type { RowsOfKey, StoredRow } from '@bcos-ts/protocol/ports'
-import { memberGroupOf, method, type Method } from '../method.ts'
+import { memberGroupOf, type Method } from '../method.ts'
+import { implement } from './added.ts'
 
 const COUNT_MAX = 1000
 /** Keys that one request reads. Those of removed rows take time too. */
 const KEYS_MAX = 20_000
 const POSITION = /^(\d{1,9}):(.*)$/s
 
-/**
- * The tables after a name: `{ tables, next }`. `next` is the last name of the page, or `null` at the end. `null` when the
- * storage has no order of keys.
- */
-export const getTables: Method = method(['i', 's', 'i'], async (call, [groupId, after, count]) => {
-  const prefix = userTable('', call.rules)
-  const from = prefix + utf8ToText(after)
-  const group = memberGroupOf(call, groupId)
-  const keys = group.rowsOf?.(SystemTableName.tables, from)
-  if (keys === undefined) return null
-  const tables: JsonObject[] = []
-  const countMax = pageSize(count)
-  for await (const { key, rows } of keys) {
-    if (!key.startsWith(prefix)) break
-    const fields = rows.findLast(({ isRemoved }) => !isRemoved)?.fields
-    if (fields === undefined || key === from) continue
-    if (tables.length === countMax) return { tables, next: tables.at(-1)?.['name'] ?? null }
-    const owner = group.chain.systemConfig(tableOwnerKey(key))?.value
-    tables.push({
-      name: textToUtf8(key.slice(prefix.length)),
-      keyField: textToUtf8(fields.get('key_field') ?? ''),
-      valueFields: textToUtf8(fields.get('value_field') ?? '')
-        .split(',')
-        .map((name) => name.trim()),
-      ...(owner !== undefined && { owner: `0x${owner}` }),
-    })
-  }
-  return { tables, next: null }
-})
+export const getTables: Method = implement(
+  declared.getTables,
+  async (call, [groupId, after, count]) => {
+    const prefix = userTable('', call.rules)
+    const from = prefix + utf8ToText(after)
+    const group = memberGroupOf(call, groupId)
+    const keys = group.rowsOf?.(SystemTableName.tables, from)
+    if (keys === undefined) return null
+    const tables: NonNullable<declared.ResultOf<typeof declared.getTables>>['tables'][number][] = []
+    const countMax = pageSize(count)
+    for await (const { key, rows } of keys) {
+      if (!key.startsWith(prefix)) break
+      const fields = rows.findLast(({ isRemoved }) => !isRemoved)?.fields
+      if (fields === undefined || key === from) continue
+      if (tables.length === countMax) return { tables, next: tables.at(-1)?.name ?? null }
+      const owner = group.chain.systemConfig(tableOwnerKey(key))?.value
+      tables.push({
+        name: textToUtf8(key.slice(prefix.length)),
+        keyField: textToUtf8(fields.get('key_field') ?? ''),
+        valueFields: textToUtf8(fields.get('value_field') ?? '')
+          .split(',')
+          .map((name) => name.trim()),
+        ...(owner !== undefined && { owner: `0x${owner}` }),
+      })
+    }
+    return { tables, next: null }
+  },
+)
 
-/**
- * Rows of a table from a position on, by ascending key: `{ rows, next }`. The first position is empty text, `next` is that
- * of the next page, or `null` at the end. `null` when the storage has no order of keys.
- */
-export const getTableRows: Method = method(
-  ['i', 's', 's', 'i'],
+export const getTableRows: Method = implement(
+  declared.getTableRows,
   async (call, [groupId, name, position, count]) => {
     const [, skipped = '0', key = ''] = POSITION.exec(position) ?? []
     const table = userTable(utf8ToText(name), call.rules)
@@ -74,8 +70,8 @@ interface PageStart {
 async function readPage(
   keys: AsyncIterable<RowsOfKey>,
   { key: first, skipped, countMax }: PageStart,
-): Promise<JsonValue> {
-  const rows: JsonObject[] = []
+): Promise<declared.ResultOf<typeof declared.getTableRows>> {
+  const rows: Record<string, string>[] = []
   let keysRead = 0
   for await (const { key, rows: all } of keys) {
     const start = key === first ? skipped : 0
@@ -90,7 +86,7 @@ async function readPage(
   return { rows, next: null }
 }
 
-function rowView({ fields }: StoredRow): JsonObject {
+function rowView({ fields }: StoredRow): Record<string, string> {
   return Object.fromEntries(
     [...fields].map(([name, value]) => [textToUtf8(name), textToUtf8(value)]),
   )

@@ -1,11 +1,12 @@
-/**
- * Transactions and receipts of the chain, and pending transactions (protocol/json-rpc §11–14.8).
- * @module
- */
 import { deflateSync } from 'node:zlib'
 import { to0x, utf8 } from '@bcos-ts/common'
 import { ZERO_ADDRESS } from '@bcos-ts/protocol/internal'
 import { compactJson, type JsonObject, type JsonValue } from '@bcos-ts/protocol/internal/json'
+/**
+ * Transactions and receipts of the chain, and pending transactions (protocol/json-rpc §11–14.8).
+ * @module
+ */
+import * as declared from '@bcos-ts/protocol/internal/methods'
 import type { BlockStore, GroupService } from '@bcos-ts/protocol/ports'
 import { RpcError } from '../errors.ts'
 import {
@@ -22,6 +23,7 @@ import { quantity } from '../views/format.ts'
 import { receiptProof, transactionProof } from '../views/proof.ts'
 import { batchReceiptView, receiptView } from '../views/receipt.ts'
 import { minedTransactionView, transactionView } from '../views/transaction.ts'
+import { implement } from './added.ts'
 import { blockAt, existingNumber, numberOfHash } from './chain.ts'
 
 /** Number of bytes converted to base64 per step, because the number of function arguments is limited. */
@@ -176,20 +178,19 @@ export const getBatchReceiptsByBlockHashAndRange: Method = method(
   },
 )
 
-/**
- * Only in this implementation: when this node received, executed and committed a pending or recent transaction; `null`
- * for others.
- */
-export const getTransactionTimes: Method = method(['i', 's'], (call, [groupId, hash]) => {
-  const times = memberGroupOf(call, groupId).timesOf?.(parseHash(hash))
-  if (times === undefined) return null
-  return {
-    nodeId: call.node.nodeId,
-    from: times.from ?? null,
-    receivedMs: times.receivedMs ?? null,
-    blockNumber: times.blockNumber ?? null,
-    executionStartMs: times.executionStartMs ?? null,
-    executionEndMs: times.executionEndMs ?? null,
-    committedMs: times.committedMs ?? null,
-  }
-})
+export const getTransactionTimes: Method = implement(
+  declared.getTransactionTimes,
+  (call, [groupId, hash]) => {
+    const times = memberGroupOf(call, groupId).timesOf?.(parseHash(hash))
+    if (times === undefined) return null
+    return {
+      nodeId: call.node.nodeId,
+      from: times.from ?? null,
+      receivedMs: times.receivedMs ?? null,
+      blockNumber: times.blockNumber ?? null,
+      executionStartMs: times.executionStartMs ?? null,
+      executionEndMs: times.executionEndMs ?? null,
+      committedMs: times.committedMs ?? null,
+    }
+  },
+)

@@ -1,10 +1,11 @@
+import { isBcosError } from '@bcos-ts/common'
+import type { Address } from '@bcos-ts/protocol'
+import { ETHEREUM_CHAIN_ID_KEY } from '@bcos-ts/protocol/internal/ethereum'
 /**
  * Requests about a group (protocol/json-rpc). Methods have the names of JSON-RPC.
  * @module
  */
-import { isBcosError } from '@bcos-ts/common'
-import type { Address } from '@bcos-ts/protocol'
-import { ETHEREUM_CHAIN_ID_KEY } from '@bcos-ts/protocol/internal/ethereum'
+import * as declared from '@bcos-ts/protocol/internal/methods'
 import type { ChainIndex } from '@bcos-ts/protocol/ports'
 import {
   type BlockHeaderView,
@@ -20,7 +21,7 @@ import {
   readProvenReceipt,
   readProvenTransaction,
 } from '../json/proof.ts'
-import { readBytes, readJson, readList, readNumber, readText } from '../json/read.ts'
+import { readBigInt, readBytes, readJson, readList, readNumber, readText } from '../json/read.ts'
 import { type BatchReceipts, readBatchReceipts, readReceipt } from '../json/receipt.ts'
 import {
   type ConsensusStatusView,
@@ -39,9 +40,11 @@ import {
 } from '../json/transaction.ts'
 import type { TransactionReceipt } from '../receipt.ts'
 import type { Transport } from '../transport.ts'
+import { ask } from './ask.ts'
 import { address0x, hash0x, quantity } from './hex.ts'
 import { indexOf } from './index-queries.ts'
 import { inflateText } from './inflate.ts'
+import { type OwnMethodCalls, ownMethodCalls } from './own-methods.ts'
 
 /** Selects receipts of a block. */
 export interface ReceiptRange {
@@ -75,6 +78,21 @@ export class GroupQueries {
   /** Calls any method with the group as first parameter. Returns `result` unchanged. */
   request(method: string, ...params: readonly unknown[]): Promise<unknown> {
     return this.transport.request(method, [this.groupId, ...params])
+  }
+
+  /** The methods about a group that a module of parts adds: `client.methods<typeof parts>().getUsed('farm')`. */
+  methods<TParts>(): OwnMethodCalls<TParts, true> {
+    return ownMethodCalls((method, params) => this.request(method, ...params))
+  }
+
+  /** The extensions that the node knows: whether the group has each, and why no vote can switch it on. C++ nodes fail with -32601. */
+  getExtensions(): Promise<declared.ResultOf<typeof declared.getExtensions>> {
+    return ask(this, declared.getExtensions)
+  }
+
+  /** The coins of an account in a group with the extension `ethereum`, in wei. C++ nodes fail with -32601. */
+  async getBalance(address: Address): Promise<bigint> {
+    return readBigInt('getBalance', await ask(this, declared.getBalance, address0x(address)))
   }
 
   async getBlockNumber(): Promise<number> {

@@ -8,12 +8,18 @@ import {
   readNodeInfo,
 } from '../json/status.ts'
 import { GroupManagement } from '../services/group-management.ts'
+import { type OwnMethodCalls, ownMethodCalls } from './own-methods.ts'
 
 /** Nodes ignore the group of these methods, but some require one. */
 const ANY_GROUP = 1
 
 /** Requests about the node itself: version, neighbours, groups (protocol/json-rpc §7, §15). */
 export class NodeApi extends GroupManagement {
+  /** The methods about the node that a module of parts adds: `client.node.methods<typeof parts>().getAnswer()`. */
+  methods<TParts>(): OwnMethodCalls<TParts, false> {
+    return ownMethodCalls((method, params) => this.transport.request(method, params))
+  }
+
   async getClientVersion(): Promise<ClientVersion> {
     const method = 'getClientVersion'
     return readClientVersion(method, await this.transport.request(method, []))

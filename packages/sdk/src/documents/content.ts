@@ -1,7 +1,3 @@
-/**
- * Moves the content of a document between a program and its own node, a piece at a time.
- * @module
- */
 import {
   bytesArgument,
   concatBytes,
@@ -23,6 +19,12 @@ import {
   lastPieceOf,
   PIECE_BYTES,
 } from '@bcos-ts/protocol/internal/documents'
+/**
+ * Moves the content of a document between a program and its own node, a piece at a time.
+ * @module
+ */
+import * as declared from '@bcos-ts/protocol/internal/methods'
+import { ask } from '../client/ask.ts'
 import type { Client } from '../client/client.ts'
 
 /** Uploads of one client at a time. With the lowest rate, each still sends a piece before the node ends it as idle. */
@@ -112,7 +114,7 @@ export class Upload {
     await inTurn(client, async () => {
       const id = await this.#begin(account, manifest)
       for (let index = 1; index <= last; index++) {
-        await client.request('putDocumentPiece', id, index, to0x(await this.#piece(index)))
+        await ask(client, declared.putDocumentPiece, id, index, to0x(await this.#piece(index)))
         onProgress?.((last + index) / last / 2)
       }
     })
@@ -120,10 +122,10 @@ export class Upload {
   }
 
   /** Waits while other programs use all places of the node. */
-  async #begin(account: string, manifest: Uint8Array): Promise<unknown> {
+  async #begin(account: string, manifest: Uint8Array): Promise<string> {
     for (let count = 1; ; count++) {
       try {
-        return await this.#client.request('beginDocument', account, to0x(manifest))
+        return await ask(this.#client, declared.beginDocument, account, to0x(manifest))
       } catch (error) {
         if (count === ATTEMPTS_MAX || !hasReason(error, 'tooManyUploads')) throw error
         await sleep(this.#client.timers, BUSY_MS)
@@ -152,7 +154,7 @@ export async function openContent(
 ): Promise<OpenDocument> {
   const suite = await client.suite()
   const read = async (index: number) =>
-    fromHex(String(await client.request('getDocumentPiece', id, index)))
+    fromHex(await ask(client, declared.getDocumentPiece, id, index))
   const wrong = (): Error => new DocumentError(`the node returns other bytes than those of ${id}`)
   const first = await read(0)
   const manifest = decodeManifest(first)

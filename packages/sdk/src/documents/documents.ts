@@ -1,4 +1,4 @@
-import { bareHex, concatBytes, hasReason, recordOf, toHex } from '@bcos-ts/common/internal'
+import { bareHex, concatBytes, hasReason, toHex } from '@bcos-ts/common/internal'
 import { type AbiValue, decodeAbi, encodeAbi, selectorOf } from '@bcos-ts/protocol/abi'
 import { TransactionStatus, ZERO_ADDRESS } from '@bcos-ts/protocol/internal'
 import {
@@ -15,8 +15,10 @@ import {
   DOCUMENTS_ADDRESS,
   documentSpace,
 } from '@bcos-ts/protocol/internal/documents'
+import * as declared from '@bcos-ts/protocol/internal/methods'
 import { InvalidOptionError } from '@bcos-ts/protocol/internal/parts'
 import type { SigningAccount } from '../account.ts'
+import { ask } from '../client/ask.ts'
 import type { Client } from '../client/client.ts'
 import type { TransactionReceipt } from '../receipt.ts'
 import { type NativeCall, NativeContract, type NativeResult } from '../services/native-contract.ts'
@@ -89,7 +91,7 @@ export class Documents {
         .map(recordIn)
       const { copies } = await this.#copies(records.map(({ id }) => id))
       for (const [at, record] of records.entries()) {
-        const copy = COPIES.find((one) => Array.isArray(copies) && one === copies[at]) ?? 'none'
+        const copy = COPIES.find((one) => one === copies[at]) ?? 'none'
         listed.push({ ...record, position: from + at, copy })
       }
     }
@@ -120,7 +122,7 @@ export class Documents {
   /** The own account of the member whose node answers. */
   async member(): Promise<string | undefined> {
     const { member } = await this.#copies([])
-    return typeof member === 'string' ? member : undefined
+    return member ?? undefined
   }
 
   /** `regulators` is absent until the sealers have voted on them. Nobody can send before. */
@@ -200,8 +202,8 @@ export class Documents {
     )
   }
 
-  async #copies(ids: readonly string[]): Promise<Readonly<Record<string, unknown>>> {
-    return recordOf(await this.#client.request('getDocumentCopies', ids.join()))
+  #copies(ids: readonly string[]): Promise<declared.ResultOf<typeof declared.getDocumentCopies>> {
+    return ask(this.#client, declared.getDocumentCopies, ids.join())
   }
 
   async #contract(): Promise<NativeContract> {

@@ -1,8 +1,10 @@
+import { fromHex, to0x } from '@bcos-ts/common/internal'
 /**
  * Reads contracts as they were after an earlier block.
  * @module
  */
-import { fromHex, recordOf, to0x } from '@bcos-ts/common/internal'
+import * as declared from '@bcos-ts/protocol/internal/methods'
+import { ask } from '@bcos-ts/sdk/internal'
 import { CallFailedError, type NativeCall, NativeContract } from '@bcos-ts/sdk/internal'
 import type { Group } from '../chain/group.ts'
 import { ServiceError } from '../errors.ts'
@@ -29,13 +31,13 @@ export class PastContract extends NativeContract {
   override async readOutput(call: NativeCall): Promise<Uint8Array> {
     const [from, to] = [`0x${this.account.address}`, `0x${this.address}`]
     const data = to0x(this.#group.unsigned(to, call).data)
-    const answer = await this.client.request('callAtBlock', { from, to, data }, this.#block)
-    const { status, output } = recordOf(answer)
-    if (typeof output !== 'string')
+    const answer = await ask(this.client, declared.callAtBlock, { from, to, data }, this.#block)
+    if (answer === null)
       throw new NoHistoryError(
         'SERVICE_UNAVAILABLE',
         `the node lacks the state of block ${this.#block}`,
       )
+    const { status, output } = answer
     if (Number(status) !== 0)
       throw new CallFailedError(to, Number(status), {
         reason: `${call.signature} fails in block ${this.#block}`,

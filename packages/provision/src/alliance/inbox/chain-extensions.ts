@@ -3,7 +3,7 @@ import {
   type ExtensionSwitch,
   RefusedError,
 } from '@bcos-ts/alliance/internal'
-import { bareHex, recordOf, toHex } from '@bcos-ts/common/internal'
+import { bareHex, toHex } from '@bcos-ts/common/internal'
 import type { KeyPair } from '@bcos-ts/crypto'
 import {
   extensionDigest,
@@ -83,13 +83,13 @@ async function stillOff(
   client: Client,
   { proposals }: ExtensionBundle,
 ): Promise<readonly ExtensionProposal[] | undefined> {
-  const known = recordOf(await client.request('getExtensions'))
-  const off = proposals.filter(({ name }) => recordOf(known[name])['isOn'] !== true)
+  const known = await client.getExtensions()
+  const off = proposals.filter(({ name }) => known[name]?.isOn !== true)
   const isPossible = off.every(({ name }, at) => {
     if (known[name] === undefined)
       throw new RefusedError(`the node does not know ${name}; restart it with this release`)
     const isPrepared = off.slice(0, at).some((one) => one.name === EXTENSIONS[name].needs)
-    return isPrepared || typeof recordOf(known[name])['obstacle'] !== 'string'
+    return isPrepared || typeof known[name].obstacle !== 'string'
   })
   return isPossible ? off : undefined
 }

@@ -4,7 +4,7 @@
  */
 import { existsSync } from 'node:fs'
 import type { InboxOutcome } from '@bcos-ts/alliance'
-import { bareHex, recordOf } from '@bcos-ts/common/internal'
+import { bareHex } from '@bcos-ts/common/internal'
 import {
   encodeExtensionProposal,
   type ExtensionName,
@@ -75,12 +75,12 @@ async function namesToPropose(
   client: Client,
   wanted: readonly ExtensionName[],
 ): Promise<readonly ExtensionName[]> {
-  const known = recordOf(await client.request('getExtensions'))
+  const known = await client.getExtensions()
   const needed = optionalExtensions().filter((one) =>
     wanted.some((name) => EXTENSIONS[name].needs === one),
   )
   const all = new Set([...wanted, ...needed])
-  const names = extensionNames().filter((one) => all.has(one) && !recordOf(known[one])['isOn'])
+  const names = extensionNames().filter((one) => all.has(one) && known[one]?.isOn !== true)
   // If all are enabled already, check the wanted ones anyway, so that the user gets an error which says so.
   for (const name of names.length === 0 ? wanted : names) {
     if (!names.some((one) => one === EXTENSIONS[name].needs)) await assertPossible(client, { name })

@@ -1,7 +1,9 @@
+import * as declared from '@bcos-ts/protocol/internal/methods'
+import { ask } from '@bcos-ts/sdk/internal'
 import { useState } from 'preact/hooks'
 import { unlessRefused } from '../net/node-errors.ts'
 import { useChain } from '../state/chain.ts'
-import { type LaneBar, type LanePicture, pictureOf, readSegments } from '../state/lanes.ts'
+import { type LaneBar, type LanePicture, pictureOf } from '../state/lanes.ts'
 import { useFormats, useText } from '../state/language.ts'
 import { useAnswer } from '../state/use-answer.ts'
 import { optionsOf } from './form.tsx'
@@ -19,10 +21,8 @@ export function LanesPanel({ number }: { readonly number: number }) {
   const [lanes, setLanes] = useState(4)
   const answer = useAnswer(async () => {
     // Other implementations do not have this method.
-    const segments = await unlessRefused(
-      client.request('getBlockLanes', `0x${number.toString(16)}`),
-    )
-    return readSegments(segments)
+    const asked = ask(client, declared.getBlockLanes, `0x${number.toString(16)}`)
+    return (await unlessRefused(asked)) ?? undefined
   }, [number])
   if (answer.value === undefined) return null
   const picture = pictureOf(answer.value, lanes)

@@ -1,33 +1,20 @@
 import type { AllianceView, ParticipantView } from '@bcos-ts/alliance/internal'
-import { recordOf } from '@bcos-ts/common/internal'
+import { getConsensusProgress, type ResultOf } from '@bcos-ts/protocol/internal/methods'
+import { ask } from '@bcos-ts/sdk/internal'
 import type { Chain } from './chain.ts'
 import type { TextName } from './language.ts'
 
 /** A sealer whose messages arrive through others counts as reachable for this time. */
 const HEARD_MS = 15_000
 
-/** A sealer in the answer to `getConsensusProgress`. */
-export interface Sealer {
-  readonly nodeId: string
-  readonly hasSigned: boolean
-  readonly hasCommitted: boolean
-  readonly view: number | null
-  readonly asksForView: number | null
-  readonly heardAgoMs: number | null
-}
+type Progress = NonNullable<ResultOf<typeof getConsensusProgress>>
 
-interface Progress {
-  readonly missing?: string
-  readonly stage?: string
-  readonly leader?: string | null
-  readonly quorum?: number | null
-  readonly pendingTransactions?: number
-  readonly sealers?: readonly Sealer[]
-}
+/** A sealer in the answer to `getConsensusProgress`. */
+export type Sealer = Progress['sealers'][number]
 
 /** What the next block waits for. It is empty for nodes of other implementations, which do not report it. */
-export async function loadProgress(client: Chain['client']): Promise<Progress> {
-  return recordOf(await client.request('getConsensusProgress').catch(() => null))
+export async function loadProgress(client: Chain['client']): Promise<Partial<Progress>> {
+  return (await ask(client, getConsensusProgress).catch(() => null)) ?? {}
 }
 
 /** What the agent says about the selected group. */

@@ -1,4 +1,3 @@
-import { recordOf } from '@bcos-ts/common/internal'
 import { useChain } from './chain.ts'
 import { useAnswer } from './use-answer.ts'
 
@@ -9,8 +8,8 @@ const known = new WeakSet<object>()
 export function useHasDocuments(): boolean {
   const { client } = useChain()
   useAnswer(async () => {
-    const { documents } = recordOf(await client.request('getExtensions'))
-    if (recordOf(documents)['isOn'] === true) known.add(client)
+    const { documents } = await client.getExtensions()
+    if (documents?.isOn === true) known.add(client)
   }, [client])
   return known.has(client)
 }

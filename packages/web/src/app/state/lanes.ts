@@ -2,13 +2,10 @@
  * Distributes the transactions of a block over lanes, as a node does it, for the picture.
  * @module
  */
+import type { getBlockLanes, ResultOf } from '@bcos-ts/protocol/internal/methods'
 
 /** Consecutive transactions. `units` is `null` when they are executed one after the other. */
-export interface LaneSegment {
-  readonly start: number
-  readonly end: number
-  readonly units: readonly (readonly number[])[] | null
-}
+export type LaneSegment = NonNullable<ResultOf<typeof getBlockLanes>>[number]
 
 export interface LaneBar {
   readonly lane: number
@@ -35,7 +32,7 @@ export function pictureOf(segments: readonly LaneSegment[], lanes: number): Lane
   let unitCount = 0
   const units = segments.reduce((sum, one) => sum + (one.units?.length ?? 1), 0)
   for (const segment of segments) {
-    if (segment.units === null) {
+    if (!segment.units) {
       const length = segment.end - segment.start
       bars.push({ lane: -1, at, length, first: segment.start })
       at += length
@@ -63,9 +60,4 @@ export function pictureOf(segments: readonly LaneSegment[], lanes: number): Lane
     at = Math.max(...loads)
   }
   return { bars, length: at, unitCount }
-}
-
-export function readSegments(answer: unknown): readonly LaneSegment[] | undefined {
-  // oxlint-disable-next-line typescript/no-unsafe-type-assertion -- only nodes of this implementation answer the method
-  return Array.isArray(answer) ? (answer as readonly LaneSegment[]) : undefined
 }

@@ -2,8 +2,9 @@
  * Reads tables page by page.
  * @module
  */
-import { recordOf } from '@bcos-ts/common/internal'
+import * as declared from '@bcos-ts/protocol/internal/methods'
 import { type Client, type SigningAccount, type TableRow, Tables } from '@bcos-ts/sdk'
+import { ask } from '@bcos-ts/sdk/internal'
 import { unlessRefused } from '../net/node-errors.ts'
 
 export const OPERATIONS = ['eq', 'ne', 'gt', 'ge', 'lt', 'le', 'has'] as const
@@ -61,27 +62,15 @@ async function readPage(
   position: string,
   count: number,
 ): Promise<RowPage | undefined> {
-  return listing(client.request('getTableRows', name, position, count), 'rows')
+  // Nodes of other implementations do not have this method, and some databases cannot list rows.
+  const page = await unlessRefused(ask(client, declared.getTableRows, name, position, count))
+  return page ? { rows: page.rows, next: page.next ?? null } : undefined
 }
 
-export interface TableList {
-  readonly tables: readonly {
-    readonly name: string
-    readonly keyField: string
-    readonly valueFields: readonly string[]
-  }[]
-  readonly next: string | null
-}
+export type TableList = NonNullable<declared.ResultOf<typeof declared.getTables>>
 
-export function listTables(client: Client, after: string): Promise<TableList | undefined> {
-  return listing(client.request('getTables', after, 100), 'tables')
-}
-
-/** Nodes of other implementations do not have these methods, and some databases cannot list rows. */
-async function listing<T>(asked: Promise<unknown>, member: keyof T): Promise<T | undefined> {
-  const answer = await unlessRefused(asked)
-  const isList = (value: unknown): value is T => member in recordOf(value)
-  return isList(answer) ? answer : undefined
+export async function listTables(client: Client, after: string): Promise<TableList | undefined> {
+  return (await unlessRefused(ask(client, declared.getTables, after, 100))) ?? undefined
 }
 
 function matches(row: TableRow, { column, operation, value }: RowFilter): boolean {
