@@ -80,6 +80,13 @@ const GUIDE = {
       'Thrown by the client before it sends anything. The message lists the functions of the ABI.',
     remedy: 'Correct the name, or use the ABI of the deployed contract.',
   },
+  SDK_NO_HISTORY: {
+    cause:
+      'The node lacks the state after that block. The block is older than its `storage.history` or above its height, or it is a C++ node.',
+    evidence: 'Thrown by reads of `contract.at`. The number is in `details.blockNumber`.',
+    remedy:
+      'Ask a node of bcos-ts that has reached the block, and whose `storage.history` includes it.',
+  },
   SDK_TRANSACTION_REFUSED: {
     cause:
       'The pool of a node refused or removed the transaction. That alone is no proof: a leader that has its bytes can propose them until its block limit.',

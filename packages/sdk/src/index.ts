@@ -63,6 +63,7 @@ export {
 } from './contract/artifact.ts'
 export type { CompiledContract } from './contract/compiled-contract.ts'
 export { type DecodedInput, decodeInput } from './contract/decode-input.ts'
+export { encodeInput } from './contract/encode-input.ts'
 export {
   Contract,
   type ContractEvent,

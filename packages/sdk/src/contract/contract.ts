@@ -5,10 +5,14 @@ import {
   type DecodedAbiValue,
   type DecodedEvent,
   decodeResult,
-  selectorOf,
   signatureOf,
 } from '@bcos-ts/protocol/abi'
-import { type Address, type CryptoSuite, ZERO_ADDRESS } from '@bcos-ts/protocol/internal'
+import {
+  type Address,
+  type CryptoSuite,
+  type Transaction,
+  ZERO_ADDRESS,
+} from '@bcos-ts/protocol/internal'
 import {
   type Abi,
   type AbiArgument,
@@ -40,8 +44,10 @@ import { positionOf } from '../subscriptions/position.ts'
 import type { Subscription, WatchOptions } from '../subscriptions/subscription.ts'
 import { type Artifact, artifactCode } from './artifact.ts'
 import { type DecodedInput, decodeInput } from './decode-input.ts'
+import { prepareCall } from './encode-input.ts'
 import { topicsOf } from './event-filter.ts'
-import { eventNamed, functionNamed } from './find-item.ts'
+import { eventNamed } from './find-item.ts'
+import { assertBlockNumber, readAtBlock } from './read-at-block.ts'
 import { type DeployOptions, publishedData } from './registration.ts'
 import { assertTimeUnitsFit, timeMarkOf } from './time-units.ts'
 
@@ -129,6 +135,8 @@ export class Contract<const TAbi extends AnyAbi = Abi> {
   readonly #init: ReadingContractInit<TAbi>
   /** Without an account both are tried, because the methods that decode cannot wait for the node. */
   readonly #suites: readonly CryptoSuite[]
+  /** Only `at` sets it, on a contract that it does not hand out. */
+  #block: number | undefined
 
   constructor(address: Address, init: ReadingContractInit<TAbi>)
   constructor(address: Address, init: ContractInit<TAbi>)
@@ -191,6 +199,33 @@ export class Contract<const TAbi extends AnyAbi = Abi> {
   /** The same contract for another account. */
   as(account: SigningAccount): Contract<TAbi> {
     return new Contract(this.address, { ...this.#init, account })
+  }
+
+  /** Reads the state after an earlier block. Its methods throw `SDK_NO_HISTORY` if the node lacks that state. */
+  at({ block }: { readonly block: number }): Pick<Contract<TAbi>, 'read' | 'call'> {
+    assertBlockNumber(block)
+    const past = new Contract(this.address, this.#init)
+    past.#block = block
+    return { read: past.read.bind(past), call: past.call.bind(past) }
+  }
+
+  /** The input of a call, with the selector of the chain's suite. */
+  async encode<TName extends FunctionName<TAbi>>(
+    name: TName,
+    ...args: FunctionArguments<TAbi, TName>
+  ): Promise<Uint8Array> {
+    const { client, abi } = this.#init
+    return prepareCall(abi, name, listOf(args)).dataFor(await client.suite())
+  }
+
+  /** Signs the transaction of {@link send}, and sends nothing. Store its `raw`, and pass that to `client.resend`. */
+  async sign<TName extends FunctionName<TAbi>>(
+    name: TName,
+    ...args: FunctionArguments<TAbi, TName>
+  ): Promise<Transaction> {
+    const account = this.#accountFor(name)
+    const { data } = this.#encode(name, listOf(args), account.suite)
+    return this.#init.client.sign(account, { to: this.address, data })
   }
 
   /**
@@ -332,19 +367,18 @@ export class Contract<const TAbi extends AnyAbi = Abi> {
 
   async #call(name: string, args: readonly AbiArgument[]): Promise<readonly DecodedAbiValue[]> {
     const { client, account, abi } = this.#init
-    const item = functionNamed(abi, name, args.length)
-    // The caller may change its arguments while the client asks for the suite.
-    const encoded = encodeArguments(item, args)
-    const suite = account?.suite ?? (await client.suite())
-    const data = concatBytes(selectorOf(signatureOf(item), suite), encoded)
-    const from = account?.address ?? ZERO_ADDRESS
-    return this.#results(item, await client.read(from, this.address, data, abi))
+    const { item, dataFor } = prepareCall(abi, name, args)
+    const data = dataFor(account?.suite ?? (await client.suite()))
+    const [from, to, block] = [account?.address ?? ZERO_ADDRESS, this.address, this.#block]
+    const output = await (block === undefined
+      ? client.read(from, to, data, abi)
+      : readAtBlock(client, { from, to, data, block }, abi))
+    return this.#results(item, output)
   }
 
   #encode(name: string, args: readonly AbiArgument[], suite: CryptoSuite) {
-    const item = functionNamed(this.#init.abi, name, args.length)
-    const data = concatBytes(selectorOf(signatureOf(item), suite), encodeArguments(item, args))
-    return { item, data }
+    const { item, dataFor } = prepareCall(this.#init.abi, name, args)
+    return { item, data: dataFor(suite) }
   }
 
   #results(item: AbiItem, output: Uint8Array): readonly DecodedAbiValue[] {

@@ -1,5 +1,5 @@
 /** These methods change nothing, so a node may get them twice. */
-const READ = /^(?:get[A-Z]|call$)/
+const READ = /^(?:get[A-Z]|call(?:AtBlock)?$)/
 
 /**
  * Sends a read once more when its connection has closed under it. A client keeps connections open, and may learn only
