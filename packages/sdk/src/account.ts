@@ -45,21 +45,12 @@ export interface SigningAccount {
 }
 
 /** A key pair in this process with its address, for one suite. */
-export interface Account extends SigningAccount {
+export interface Account extends SigningAccount, WithAddress0x {
   sign(fields: TransactionFields): Transaction
 }
 
 /** The account of 64 hexadecimal digits, with or without `0x`. Throws `CRYPTO_INVALID_KEY`. */
-export function accountOf(
-  secretKey: string | Uint8Array,
-  suite: CryptoSuite,
-): Account & WithAddress0x
-/** Throws `CRYPTO_INVALID_KEY` for an invalid secret key. */
-export function accountOf(secretKey: Uint8Array, suite: CryptoSuite): Account & WithAddress0x
-export function accountOf(
-  secretKey: string | Uint8Array,
-  suite: CryptoSuite,
-): Account & WithAddress0x {
+export function accountOf(secretKey: string | Uint8Array, suite: CryptoSuite): Account {
   const keys: KeyPair = suite.keyPair(
     typeof secretKey === 'string' ? keyOf(secretKey) : copyOfArgument(secretKey, 'secretKey'),
   )
@@ -107,10 +98,7 @@ export function accountOfSigner(
 }
 
 /** A new account. */
-export function generateAccount(
-  suite: CryptoSuite,
-  random: RandomSource = systemRandom,
-): Account & WithAddress0x {
+export function generateAccount(suite: CryptoSuite, random: RandomSource = systemRandom): Account {
   return accountOf(generateAccountKey(curveOf(suite.name), random).secretKey, suite)
 }
 
@@ -118,12 +106,12 @@ export function generateAccount(
  * The account of a PEM file (PKCS#8 or SEC1). The curve of its key determines the suite. Throws `CRYPTO_INVALID_PEM`,
  * `CRYPTO_WRONG_PASSWORD` and the errors of its content.
  */
-export function accountFromPem(pem: string, password?: string): Account & WithAddress0x {
+export function accountFromPem(pem: string, password?: string): Account {
   return accountOfKey(privateKeyFromPem(pem, password))
 }
 
 /** The account of a PKCS#12 file. Throws `CRYPTO_WRONG_PASSWORD`, `CRYPTO_INVALID_DER`, `CRYPTO_UNSUPPORTED`. */
-export function accountFromPkcs12(bytes: Uint8Array, password: string): Account & WithAddress0x {
+export function accountFromPkcs12(bytes: Uint8Array, password: string): Account {
   bytes = bytesArgument(bytes, 'bytes')
   return accountOfKey(decodePkcs12(bytes, password).key)
 }
@@ -145,11 +133,11 @@ export interface AccountFileOptions {
 export function accountFromFile(
   bytes: Uint8Array,
   { password, suite = standardSuite }: AccountFileOptions = {},
-): Account & WithAddress0x {
+): Account {
   bytes = bytesArgument(bytes, 'bytes')
   return accountOfKey(openKeyFile(bytes, { curve: curveOf(suite.name) }).open(password))
 }
 
-function accountOfKey({ curve, secretKey }: EcKeyPair): Account & WithAddress0x {
+function accountOfKey({ curve, secretKey }: EcKeyPair): Account {
   return accountOf(secretKey, curve === 'sm2' ? guomiSuite : standardSuite)
 }

@@ -75,10 +75,25 @@ const GUIDE = {
     remedy: 'Run `bcos-ts explain` with the status.',
   },
   SDK_UNKNOWN_FUNCTION: {
-    cause: 'The ABI has no function of that name, or none with this number of arguments.',
+    cause: 'The ABI has no function or event of that name.',
     evidence:
       'Thrown by the client before it sends anything. The message lists the functions of the ABI.',
     remedy: 'Correct the name, or use the ABI of the deployed contract.',
+  },
+  SDK_UNDECODED_LOG: {
+    cause:
+      'The ABI cannot decode a log of the contract. With `details.reason` `misfit`, its event has other indexed values or other data, as after an upgrade. With `unknown`, the ABI has no event with its first topic, or the event is anonymous. With `ambiguous`, several forms of the event fit, and its values could be swapped.',
+    evidence:
+      'It ends a subscription, is thrown by `pastEvents` and `decodeEvents`, and is listed in `undecoded` of `send`. The error has the `log`, and in a subscription or a search `details.position`.',
+    remedy:
+      'Use the ABIs of all versions, as in `[...v1.abi, ...v2.abi]`, and that of a proxy. If several forms fit, read the blocks of each version with its own ABI. To go past such logs, pass the option `onUndecoded`.',
+  },
+  SDK_UNDECODED_RESULT: {
+    cause: 'The transaction has succeeded, but its output does not fit the results in the ABI.',
+    evidence:
+      'Thrown when a program reads `result` or `values` of `send`. The hash is in `details.hash`.',
+    remedy:
+      'Do not send the transaction again. Use the ABI of the deployed contract. The bytes are in `receipt.output`.',
   },
   SDK_NO_HISTORY: {
     cause:

@@ -159,6 +159,8 @@ export interface FailureReason {
   readonly nativeCode: number | null
   /** The decoded error of the contract, if known. */
   readonly contractError?: ContractError
+  /** What the contract has returned. */
+  readonly output?: Uint8Array
   /** What to do, where the reason does not tell. */
   readonly advice?: string
 }
@@ -204,11 +206,12 @@ export class CallFailedError extends SdkError<
 > {
   /** The decoded error of the contract; `undefined` if unknown. */
   readonly contractError: ContractError | undefined
+  readonly output: Uint8Array | undefined
 
   constructor(
     to: string,
     status: number,
-    { reason, nativeCode, contractError, advice }: FailureReason,
+    { reason, nativeCode, contractError, output, advice }: FailureReason,
   ) {
     super(
       'SDK_CALL_FAILED',
@@ -216,6 +219,7 @@ export class CallFailedError extends SdkError<
       { details: { to, status, reason, nativeCode } },
     )
     this.contractError = contractError
+    this.output = output
   }
 }
 
@@ -237,8 +241,8 @@ export class UnknownFunctionError extends SdkError<
   'SDK_UNKNOWN_FUNCTION',
   { readonly name: string }
 > {
-  constructor(name: string, known: readonly string[]) {
-    super('SDK_UNKNOWN_FUNCTION', `no function ${name}; there are ${known.join(', ')}`, {
+  constructor(name: string, known: readonly string[], kind = 'function') {
+    super('SDK_UNKNOWN_FUNCTION', `no ${kind} ${name}; there are ${known.join(', ')}`, {
       details: { name },
     })
   }

@@ -64,17 +64,16 @@ export {
 export type { CompiledContract } from './contract/compiled-contract.ts'
 export { type DecodedInput, decodeInput } from './contract/decode-input.ts'
 export { encodeInput } from './contract/encode-input.ts'
-export {
-  Contract,
-  type ContractEvent,
-  type ContractEventsOptions,
-  type ContractInit,
-  type ContractResult,
-  type EventArgumentsOption,
-  type PastEventsOptions,
-  type ReadingContractInit,
-  type ResumableEvent,
-} from './contract/contract.ts'
+export { Contract, type ContractInit, type ReadingContractInit } from './contract/contract.ts'
+export type { UndecodedLogError } from './contract/event-decoder.ts'
+export type {
+  ContractEvent,
+  ContractEventsOptions,
+  EventArgumentsOption,
+  PastEventsOptions,
+  ResumableEvent,
+} from './contract/event-types.ts'
+export type { ContractResult } from './contract/results.ts'
 export { SdkError } from './errors.ts'
 export type { BlockHeaderView, BlockSignatureView, BlockView, FullBlockView } from './json/block.ts'
 export {

@@ -4,8 +4,7 @@ import { standardSuite } from '@bcos-ts/crypto'
 import { type AbiItem, parseAbi } from '@bcos-ts/protocol/abi'
 import { describe, expect, expectTypeOf, it } from 'vitest'
 import { runSolc } from '../../solidity/test/solc.ts'
-import type { WatchedEvent } from '../src/contract/contract.ts'
-import { Contract, generateAccount } from '../src/index.ts'
+import { Contract, generateAccount, type ResumableEvent } from '../src/index.ts'
 import { setup } from './support.ts'
 
 const SOURCE = `
@@ -146,7 +145,8 @@ function compile(name = 'Shop'): { abi: readonly AbiItem[]; code: Uint8Array } {
 const compiled = compile()
 const account = generateAccount(standardSuite)
 const ACCOUNT = `0x${account.address}`
-const MARKS = [`0x${'01'.repeat(32)}`, `0x${'02'.repeat(32)}`]
+const MARKS = [`0x${'01'.repeat(32)}`, `0x${'02'.repeat(32)}`] as const
+type Hex = `0x${string}`
 const ITEM_BY_NAME = {
   title: 'lamp',
   price: 5n,
@@ -192,7 +192,7 @@ describe('a contract', () => {
   it('has its events decoded, and says with its own words why it failed', async () => {
     const contract = await shop()
     await contract.send('add', ITEM_BY_NAME)
-    const seen: WatchedEvent<typeof SHOP_ABI, 'Sold'>[] = []
+    const seen: ResumableEvent<typeof SHOP_ABI, 'Sold'>[] = []
     const subscription = contract.events('Sold', (event) => void seen.push(event), { to: 3 })
     const { events } = await contract.send('sell', 0)
     const hash = expect.stringMatching(/^0x[0-9a-f]{64}$/) as unknown
@@ -222,7 +222,10 @@ describe('a contract', () => {
     expect(await contract.call('find(uint256)', 0)).toEqual(['lamp'])
     expect(await contract.call('find(string)', 'four')).toEqual([4n])
     expect(await contract.call('find', 0, true)).toEqual([5n])
-    await expect(contract.call('find', 0)).rejects.toMatchObject({
+    expect(await contract.call('find', 0)).toEqual(['lamp'])
+    expect(await contract.call('find', '0')).toEqual([1n])
+    // @ts-expect-error -- no overload takes this type
+    await expect(contract.call('find', true)).rejects.toMatchObject({
       code: 'SDK_AMBIGUOUS_FUNCTION',
       message:
         'find is overloaded: name one of find(uint256), find(string), find(uint256,bool) instead',
@@ -272,7 +275,7 @@ describe('a contract', () => {
       expectTypeOf(await contract.call('find(uint256)', 0)).toEqualTypeOf<readonly [string]>()
       expectTypeOf(await contract.call('all')).toEqualTypeOf<
         readonly [
-          readonly (readonly [string, bigint, readonly string[], readonly [string, string]])[],
+          readonly (readonly [string, bigint, readonly [Hex, Hex], readonly [string, Hex]])[],
         ]
       >()
       // @ts-expect-error -- there is no such function
@@ -285,8 +288,8 @@ describe('a contract', () => {
       await contract.send('add', { title: 'x' })
       contract.events('Sold', ({ args }) => {
         expectTypeOf(args).toEqualTypeOf<{
-          readonly buyer: string
-          readonly title: string
+          readonly buyer: Hex
+          readonly title: Hex
           readonly price: bigint
         }>()
       })

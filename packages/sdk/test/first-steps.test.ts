@@ -62,7 +62,7 @@ const output = JSON.parse(runSolc(solc, input)).contracts.a.Club
 const Club = { abi, bytecode: `0x${output.evm.bytecode.object}` }
 
 const account = generateAccount(standardSuite)
-const [ANN, BEN] = [`0x${'aB'.repeat(20)}`, 'cd'.repeat(20)]
+const [ANN, BEN] = [`0x${'AB'.repeat(20)}`, 'cd'.repeat(20)]
 
 describe('a first program', () => {
   it('takes a key as text, and never shows a wrong one', () => {
@@ -83,8 +83,8 @@ describe('a first program', () => {
     expect(await club.read('owner')).toBe(addressOf(account))
     expect(addressOf(ANN)).toBe(`0x${'ab'.repeat(20)}`)
     const { all, isGold } = await club.read('cards')
-    expectTypeOf(all[0]!.points).toEqualTypeOf<bigint>()
-    expect([all[0]?.points, all[0]?.length, isGold]).toEqual([7n, 2, true])
+    expectTypeOf(all[0].points).toEqualTypeOf<bigint>()
+    expect([all[0].points, all[0].length, isGold]).toEqual([7n, 9n, true])
     expect(await club.call('cards')).toStrictEqual([[[7n, 9n]], true])
     await expect(club.send('give', ANN, '', 1)).rejects.toMatchObject({ code: 'SDK_NO_ACCOUNT' })
   })
@@ -110,18 +110,17 @@ describe('a first program', () => {
     await club.send('give', BEN, 'new', 2)
     await club.send('give', ANN, 'old', 3)
     const points = async (options: Parameters<typeof club.pastEvents<'Given'>>[1]) =>
-      (await club.pastEvents('Given', options)).map(({ args }) =>
-        Number(Reflect.get(args.card, 'points')),
-      )
+      (await club.pastEvents('Given', options)).map(({ args }) => Number(args.card.points))
     expect(await points({})).toEqual([1, 2, 3])
     expect(await points({ args: { to: ANN } })).toEqual([1, 3])
-    expect(await points({ args: { why: 'new' }, to: 99 })).toEqual([1, 2])
+    expect(await points({ args: { why: 'new' }, to: 4 })).toEqual([1, 2])
+    await expect(points({ to: 5 })).rejects.toThrow('the node has the blocks up to 4, not 5')
     expect(await points({ args: { to: [ANN, BEN], why: 'old' } })).toEqual([3])
     expect(await points({ topics: [BEN] })).toEqual([2])
     expect(await points({ from: 3, to: 3 })).toEqual([2])
     expect(await points({ from: 99 })).toEqual([])
-    // @ts-expect-error -- only indexed values are in topics
-    await expect(points({ args: { card: 1 } })).rejects.toThrow('card is no indexed argument')
+    // @ts-expect-error -- a struct cannot be compared
+    await expect(points({ args: { card: 1 } })).rejects.toThrow('card cannot be compared')
   })
 
   it('learns which function and argument is wrong, and what to do', async () => {

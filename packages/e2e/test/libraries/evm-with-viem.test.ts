@@ -26,7 +26,7 @@ it('keeps the types of ABIs whose parameters have no member "name"', () => {
   const [event] = unnamed.events('Transfer', unnamed.send('transfer', [BOB, 7]))
   expectTypeOf(event!.args[2]).toEqualTypeOf<bigint>()
   expect(event?.args).toEqual({ 0: evm.defaultSender, to: BOB, 2: 7n })
-  expectTypeOf(() => unnamed.read('pair').first.lines[0]!.text).returns.toEqualTypeOf<string>()
+  expectTypeOf(() => unnamed.read('pair')[0][1][0]![0]).returns.toEqualTypeOf<string>()
   // @ts-expect-error -- the amount is no boolean
   expect(() => unnamed.send('transfer', [BOB, true])).toThrow('transfer(address, uint256)')
   expect(() => unnamed.send('transfer', [BOB, 99])).toThrow('TooPoor(93, 99)')

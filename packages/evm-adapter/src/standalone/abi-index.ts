@@ -2,30 +2,29 @@
  * Finds the functions, events and errors of ABIs without hashing a signature for each call.
  * @module
  */
-import { isBcosError, toHex, utf8 } from '@bcos-ts/common'
-import {
-  type AbiItem,
-  type DecodedAbiValue,
-  decodeResult,
-  selectorOf,
-  signatureOf,
-} from '@bcos-ts/protocol/abi'
+import { toHex, utf8 } from '@bcos-ts/common'
+import { type AbiItem, selectorOf, signatureOf } from '@bcos-ts/protocol/abi'
 import { type CryptoSuite, InvalidAbiError } from '@bcos-ts/protocol/internal'
 import {
+  type AbiArgument,
   type AbiErrorItem,
   type AnyAbi,
   type ContractError,
   decodeContractError,
-  decodeEventAs,
   itemsOf,
   layoutOf,
-  nameStructs,
-  withNames,
+  type NamedAbiValue,
+  namedResult,
+  readLog,
+  readOutput,
+  takes,
 } from '@bcos-ts/protocol/internal/abi'
 import type { EvmEvent, EvmLog } from './calls.ts'
 
 export interface KnownFunction {
   readonly item: AbiItem
+  /** Every declaration with this signature. The versions of a contract can differ in its results. */
+  readonly forms: AbiItem[]
   readonly signature: string
   readonly selector: Uint8Array
 }
@@ -38,14 +37,11 @@ export interface EventReading {
   readonly layout: string
 }
 
-/** Nothing, the only return value, or the list of them. Throws `PROTOCOL_INVALID_ABI`. */
-export function resultOf(item: AbiItem, output: Uint8Array): DecodedAbiValue | undefined {
-  const values = withNames(item.outputs ?? [], decodeResult(item, output))
-  return values.length > 1 ? values : values[0]
+/** Nothing, the only return value, or the values in the form of a struct. Throws `PROTOCOL_INVALID_ABI`. */
+export function resultOf({ forms }: KnownFunction, output: Uint8Array): NamedAbiValue | undefined {
+  const { item, values } = readOutput(forms, output)
+  return namedResult(item.outputs ?? [], values)
 }
-
-/** ERC-20 and ERC-721 have events with one signature, which differ in the number of topics. */
-const eventKey = (topic: Uint8Array, topics: number): string => `${topics} ${toHex(topic)}`
 
 export class AbiIndex {
   readonly constructorItem: AbiItem
@@ -53,7 +49,8 @@ export class AbiIndex {
   /** By name and by signature. */
   readonly #functions = new Map<string, KnownFunction[]>()
   readonly #bySelector = new Map<string, KnownFunction>()
-  readonly #events = new Map<string, Pick<EventReading, 'item' | 'layout'>>()
+  /** By first topic. ERC-20 and ERC-721 have events with one signature, and so have the versions of a contract. */
+  readonly #events = new Map<string, AbiItem[]>()
   readonly #errors = new Map<string, AbiErrorItem>()
 
   constructor(abi: AnyAbi, suite: CryptoSuite) {
@@ -66,22 +63,19 @@ export class AbiIndex {
       if (item.type === 'error') this.#errors.set(signature, item)
       else if (item.type === 'function') this.#addFunction(item, signature)
       else if (item.type === 'event' && item.anonymous !== true) {
-        const indexed = item.inputs?.filter((input) => input.indexed === true) ?? []
-        this.#events.set(eventKey(suite.hash(utf8(signature)), 1 + indexed.length), {
-          item,
-          layout: layoutOf(item),
-        })
+        const topic = toHex(suite.hash(utf8(signature)))
+        this.#events.set(topic, [...(this.#events.get(topic) ?? []), item])
       }
     }
   }
 
-  /** Among functions with one name, the number of arguments must be unique. Throws `PROTOCOL_INVALID_ABI`. */
-  functionNamed(name: string, argumentCount: number): KnownFunction {
+  /** Among functions with one name, the number or the types of the arguments must decide. Throws `PROTOCOL_INVALID_ABI`. */
+  functionNamed(name: string, args: readonly AbiArgument[]): KnownFunction {
     const named = this.#functions.get(name) ?? []
-    const fitting =
-      named.length > 1
-        ? named.filter(({ item }) => (item.inputs?.length ?? 0) === argumentCount)
-        : named
+    let fitting = named
+    if (fitting.length > 1)
+      fitting = fitting.filter(({ item }) => (item.inputs?.length ?? 0) === args.length)
+    if (fitting.length > 1) fitting = fitting.filter(({ item }) => takes(item, args))
     if (fitting.length === 1) return fitting[0]!
     const choices = new Set(named.length > 0 ? named : [...this.#functions.values()].flat())
     const list = Array.from(choices, ({ signature }) => signature).join(', ') || 'none'
@@ -93,25 +87,26 @@ export class AbiIndex {
     return this.#bySelector.get(toHex(selector))
   }
 
-  hasEvent(name: string): boolean {
-    return [...this.#events.values()].some(({ item }) => item.name === name)
+  /** The first topics of the events with a name or a signature. Anonymous events have none. */
+  topicsOf(name: string): string[] {
+    return [...this.#events]
+      .filter(([, [item]]) => item!.name === name || signatureOf(item!) === name)
+      .map(([topic]) => topic)
   }
 
-  /** Any contract can emit a known topic with other data. Such a log is no event. */
-  event(log: EvmLog): EventReading | undefined {
+  /** The log as each layout of its event reads it. Any contract can emit a known topic with other data, which has no reading. */
+  readings(log: EvmLog): EventReading[] {
     const [topic] = log.topics
-    const declared = topic && this.#events.get(eventKey(topic, log.topics.length))
-    if (declared === undefined) return undefined
-    const { item, layout } = declared
-    try {
-      const { name, values } = decodeEventAs(item, log)
-      item.inputs?.forEach((input, at) => nameStructs(input, values[at]?.value))
-      const args = Object.fromEntries(values.map((one, at) => [one.name || at, one.value]))
-      return { event: { address: log.address, name, args }, abi: this, item, layout }
-    } catch (error) {
-      if (isBcosError(error, 'PROTOCOL_INVALID_ABI')) return undefined
-      throw error
-    }
+    return readLog((topic && this.#events.get(toHex(topic))) ?? [], log).map(({ item, args }) => {
+      const event = { address: log.address, name: item.name ?? '', args }
+      return { event, abi: this, item, layout: layoutOf(item) }
+    })
+  }
+
+  /** The only reading of a log. Of several, any could have swapped values. */
+  event(log: EvmLog): EventReading | undefined {
+    const [only, other] = this.readings(log)
+    return other === undefined ? only : undefined
   }
 
   /** The first of these ABIs that declares the error gives the names of its parameters. */
@@ -128,8 +123,9 @@ export class AbiIndex {
   }
 
   #addFunction(item: AbiItem, signature: string): void {
-    if (this.#functions.has(signature)) return
-    const known = { item, signature, selector: selectorOf(signature, this.#suite) }
+    const [earlier] = this.#functions.get(signature) ?? []
+    if (earlier !== undefined) return void earlier.forms.push(item)
+    const known = { item, forms: [item], signature, selector: selectorOf(signature, this.#suite) }
     const { name = '' } = item
     this.#bySelector.set(toHex(known.selector), known)
     this.#functions.set(signature, [known])

@@ -2,8 +2,7 @@
  * What goes into a call of the EVM, and what comes out.
  * @module
  */
-import type { DecodedAbiValue } from '@bcos-ts/protocol/abi'
-import type { ContractError } from '@bcos-ts/protocol/internal/abi'
+import type { ContractError, NamedAbiValue } from '@bcos-ts/protocol/internal/abi'
 import type { VmStatus } from '@bcos-ts/protocol/ports'
 
 /** Who calls, and in which block. Nothing comes from a clock. */
@@ -55,7 +54,7 @@ export interface EvmLog {
 }
 
 /** A decoded log. Arguments without a name have their position. */
-export interface EvmEvent<TArguments = Readonly<Record<string, DecodedAbiValue>>> {
+export interface EvmEvent<TArguments = Readonly<Record<string, NamedAbiValue>>> {
   readonly address: `0x${string}`
   readonly name: string
   readonly args: TArguments
@@ -83,9 +82,9 @@ export interface EvmTrace {
   /** Such as `transfer(address,uint256)`. */
   readonly signature: string | undefined
   /** By name. They have their positions if only the ABI of another contract declares the function. */
-  readonly args: Readonly<Record<string, DecodedAbiValue>> | undefined
-  /** The only return value, or the list of them. */
-  readonly result: DecodedAbiValue | undefined
+  readonly args: Readonly<Record<string, NamedAbiValue>> | undefined
+  /** The only return value, or the values in the form of a struct. */
+  readonly result: NamedAbiValue | undefined
   readonly value: bigint
   readonly gas: number
   readonly gasUsed: number

@@ -1,16 +1,17 @@
-import { concatBytes, isBcosError } from '@bcos-ts/common'
-import { type AbiItem } from '@bcos-ts/protocol/abi'
+import { concatBytes, isBcosError, toHex } from '@bcos-ts/common'
 import { type Address, InvalidAbiError } from '@bcos-ts/protocol/internal'
 import {
   type Abi,
   type AbiArgument,
   type AnyAbi,
+  type ArgumentsAnd,
   encodeArguments,
   type EventArguments,
   type EventName,
   type FunctionArguments,
   type FunctionName,
   type FunctionResult,
+  type GivenArguments,
 } from '@bcos-ts/protocol/internal/abi'
 import { EvmCallFailedError } from '../errors.ts'
 import { type AbiIndex, type KnownFunction, resultOf } from './abi-index.ts'
@@ -26,16 +27,16 @@ import type { Request, Runner } from './runner.ts'
 
 /** What a function has returned and emitted. */
 export interface SendResult<TValue = unknown> extends EvmSuccess {
-  /** Nothing, the only return value, or the list of them. */
+  /** Nothing, the only return value, or the values in the form of a struct. */
   readonly result: TValue
   /** The logs that a known ABI declares, also those of other contracts. Each is read with the ABI of its emitter. */
   readonly events: readonly EvmEvent[]
 }
 
-/** The list may be left out where an empty one fits. */
-export type ArgumentsAnd<TArguments, TOptions> = readonly [] extends TArguments
-  ? [args?: TArguments, options?: TOptions]
-  : [args: TArguments, options?: TOptions]
+type CallArguments<TAbi extends AnyAbi, TName extends string, TArgs> =
+  readonly [] extends FunctionArguments<TAbi, TName>
+    ? [args?: GivenArguments<TAbi, TName, TArgs>, options?: CallOptions]
+    : [args: GivenArguments<TAbi, TName, TArgs>, options?: CallOptions]
 
 /** A contract in an EVM. With an ABI declared `as const`, the compiler checks names, arguments and results. */
 export class EvmContract<const TAbi extends AnyAbi = Abi> {
@@ -57,20 +58,23 @@ export class EvmContract<const TAbi extends AnyAbi = Abi> {
   }
 
   /** Calls a function, by name or signature, and keeps its writes. Throws `EVM_CALL_FAILED`. */
-  send<TName extends FunctionName<TAbi>>(
+  send<
+    TName extends FunctionName<TAbi>,
+    const TArgs extends FunctionArguments<TAbi, TName> = FunctionArguments<TAbi, TName>,
+  >(
     name: TName,
-    ...rest: ArgumentsAnd<FunctionArguments<TAbi, TName>, CallOptions>
-  ): SendResult<FunctionResult<TAbi, TName>>
+    ...rest: CallArguments<TAbi, TName, TArgs>
+  ): SendResult<FunctionResult<TAbi, TName, TArgs>>
   send(name: string, args: unknown = [], options: CallOptions = {}): SendResult {
     const { success, result } = this.#run(name, args, options, true)
     return this.#decoded(success, result)
   }
 
   /** Calls a function, discards its writes, and returns its result. Throws `EVM_CALL_FAILED`. */
-  read<TName extends FunctionName<TAbi>>(
-    name: TName,
-    ...rest: ArgumentsAnd<FunctionArguments<TAbi, TName>, CallOptions>
-  ): FunctionResult<TAbi, TName>
+  read<
+    TName extends FunctionName<TAbi>,
+    const TArgs extends FunctionArguments<TAbi, TName> = FunctionArguments<TAbi, TName>,
+  >(name: TName, ...rest: CallArguments<TAbi, TName, TArgs>): FunctionResult<TAbi, TName, TArgs>
   read(name: string, args: unknown = [], options: CallOptions = {}): unknown {
     return this.#run(name, args, options, false).result
   }
@@ -91,28 +95,35 @@ export class EvmContract<const TAbi extends AnyAbi = Abi> {
     ...rest: ArgumentsAnd<FunctionArguments<TAbi, TName>, never>
   ): Uint8Array {
     const list = toList(rest[0] ?? [])
-    return dataOf(this.#abi.functionNamed(name, list.length), list)
+    return dataOf(this.#abi.functionNamed(name, list), list)
   }
 
-  /** The events of one name that this very contract has emitted in a call. */
+  /** The events of a name or a signature that this very contract has emitted in a call. Throws `PROTOCOL_INVALID_ABI` for a log of them that the ABI cannot decode. */
   events<TName extends EventName<TAbi>>(
     name: TName,
     result: { readonly logs: readonly EvmLog[] },
   ): EvmEvent<EventArguments<TAbi, TName>>[]
   events(name: string, result: { readonly logs: readonly EvmLog[] }): EvmEvent<unknown>[] {
-    if (!this.#abi.hasEvent(name)) throw new InvalidAbiError('event', `the ABI has no ${name}`)
+    const wanted = this.#abi.topicsOf(name)
+    if (wanted.length === 0)
+      throw new InvalidAbiError('event', `the ABI has no ${name}, or it is anonymous`)
     if (!Array.isArray(result?.logs)) refuse('result', 'the result of a call', result)
     const own = result.logs.filter(
-      (log) => log.address === this.address && this.#abi.event(log) !== undefined,
+      ({ address, topics: [first] }) =>
+        address === this.address && first && wanted.includes(toHex(first)),
     )
-    return this.#runner.events(own, this.address, this.#abi).filter((event) => event.name === name)
+    if (own.some((log) => this.#abi.event(log) === undefined)) {
+      const reason = `a log of ${name} fits no form of it in the ABI, or several; use the ABI of the code at ${this.address}`
+      throw new InvalidAbiError('event', reason)
+    }
+    return this.#runner.events(own, this.address, this.#abi)
   }
 
   #run(name: string, args: unknown, options: CallOptions, isKept: boolean) {
     const known = this.#functionFor(name, args, options)
     const success = this.#runner.run(this.#requestOf(known, args, isKept), options)
     if (success.status !== 'success') throw new EvmCallFailedError(known.signature, success)
-    return { success, result: this.#resultOf(known.item, success.output) }
+    return { success, result: this.#resultOf(known, success.output) }
   }
 
   #requestOf(known: KnownFunction, args: unknown, isKept: boolean): Request {
@@ -121,7 +132,7 @@ export class EvmContract<const TAbi extends AnyAbi = Abi> {
 
   #functionFor(name: string, args: unknown, options: CallOptions): KnownFunction {
     assertNames('the options of a call', options, CALL_OPTIONS)
-    const known = this.#abi.functionNamed(name, toList(args).length)
+    const known = this.#abi.functionNamed(name, toList(args))
     const { accounts, world } = this.#runner.parts
     // Under the rules of Osaka a call to an empty address succeeds, and a function without results would seem to have run.
     if (
@@ -136,12 +147,12 @@ export class EvmContract<const TAbi extends AnyAbi = Abi> {
     return known
   }
 
-  #resultOf(item: AbiItem, output: Uint8Array): unknown {
+  #resultOf(known: KnownFunction, output: Uint8Array): unknown {
     try {
-      return resultOf(item, output)
+      return resultOf(known, output)
     } catch (error) {
       if (isBcosError(error, 'PROTOCOL_INVALID_ABI'))
-        error.message = `${item.name} has run, but its result does not fit: ${error.message}; is the contract of this ABI at ${this.address}?`
+        error.message = `${known.item.name} has run, but its result does not fit: ${error.message}; is the contract of this ABI at ${this.address}?`
       throw error
     }
   }

@@ -1,7 +1,11 @@
 import { bytesArgument, concatBytes, EMPTY_BYTES } from '@bcos-ts/common/internal'
 import type { CryptoSuite } from '@bcos-ts/crypto'
 import { TX_GAS_LIMIT_DEFAULT } from '@bcos-ts/protocol/internal'
-import { type ConstructorArguments, encodeArguments } from '@bcos-ts/protocol/internal/abi'
+import {
+  type ArgumentsAnd,
+  type ConstructorArguments,
+  encodeArguments,
+} from '@bcos-ts/protocol/internal/abi'
 import type { StandaloneContract } from '@bcos-ts/protocol/internal/parts'
 import { EvmCallFailedError } from '../errors.ts'
 import type { OsakaCrypto } from '../ethereum-contract.ts'
@@ -16,7 +20,7 @@ import {
 } from './arguments.ts'
 import { type AbiOf, constructorCode, type EvmArtifact, type GivenAbi } from './artifact.ts'
 import { CALL_OPTIONS, type CallOptions, type EvmCall, type EvmResult } from './calls.ts'
-import { type ArgumentsAnd, EvmContract, toList } from './contract.ts'
+import { EvmContract, toList } from './contract.ts'
 import { defaultSuite } from './cryptography.ts'
 import { type Accounts, BALANCE_BITS, type MemoryAccounts, NONCE_BITS } from './memory-accounts.ts'
 import { assertContracts } from './native-contracts.ts'

@@ -1,5 +1,5 @@
 import { to0x } from '@bcos-ts/common'
-import type { DecodedAbiValue } from '@bcos-ts/protocol/abi'
+import type { NamedAbiValue } from '@bcos-ts/protocol/internal/abi'
 import { refuse } from './arguments.ts'
 import type { EvmTrace } from './calls.ts'
 
@@ -51,13 +51,13 @@ function logText({ event, topics, data }: EvmTrace['logs'][number]): string {
   return `${event?.name ?? 'log'}(topics: [${topics.map(to0x).join(', ')}], data: ${bytesText(data)})`
 }
 
-const argumentsText = (args: Readonly<Record<string, DecodedAbiValue>>): string =>
+const argumentsText = (args: Readonly<Record<string, NamedAbiValue>>): string =>
   Object.entries(args)
     .map(([name, value]) => `${/^\d/.test(name) ? '' : `${name}: `}${valueText(value)}`)
     .join(', ')
 
-function valueText(value: DecodedAbiValue): string {
-  if (typeof value === 'object') return `[${value.map(valueText).join(', ')}]`
+function valueText(value: NamedAbiValue): string {
+  if (typeof value === 'object') return `[${Object.values(value).map(valueText).join(', ')}]`
   const isText = typeof value === 'string' && !/^0x[\da-f]*$/.test(value)
   return isText ? JSON.stringify(value) : String(value)
 }

@@ -96,7 +96,7 @@ export class KnownAbis {
 
   /** For code without an ABI. A value gets a name only if no known declaration gives that name to another value. */
   #guess(log: EvmLog): EvmEvent | undefined {
-    const all = readings(this.all, log)
+    const all = this.all.flatMap((abi) => abi.readings(log))
     if (all.length === 0) return undefined
     const sure = all.filter(({ item, abi }) => fitsAnyContract(item) || this.#unbound.has(abi))
     const places = new Map<string, Set<string>>()

@@ -5,8 +5,8 @@
 import { equalBytes, isBcosError } from '@bcos-ts/common'
 import { type CallTracer, FrameTracer, type TracedFrame } from '@bcos-ts/executor/internal'
 import { type Address, TransactionStatus as Status } from '@bcos-ts/protocol'
-import { type AbiItem, decodeAbi, type DecodedAbiValue } from '@bcos-ts/protocol/abi'
-import { withNames } from '@bcos-ts/protocol/internal/abi'
+import { type AbiItem, decodeAbi } from '@bcos-ts/protocol/abi'
+import { type NamedAbiValue, namedArguments } from '@bcos-ts/protocol/internal/abi'
 import { type KnownFunction, resultOf } from './abi-index.ts'
 import type { FrameWatcher, Thrown } from './advice.ts'
 import type { EvmTrace } from './calls.ts'
@@ -64,7 +64,7 @@ export class Recorder extends FrameTracer {
       args: called && ifFitting(() => argumentsOf(called.item, input)),
       result:
         called && frame.status === Status.none
-          ? ifFitting(() => resultOf(called.item, output))
+          ? ifFitting(() => resultOf(called, output))
           : undefined,
       value: frame.value ?? 0n,
       gas: Number(frame.gas),
@@ -93,7 +93,8 @@ export class Recorder extends FrameTracer {
     if (other === undefined) return undefined
     // The names of parameters and the types of results are no part of a selector.
     const inputs = Array.from(other.item.inputs ?? [], (one) => ({ ...one, name: '' }))
-    return { ...other, item: { type: 'function', inputs } }
+    const item = { type: 'function', inputs } as const
+    return { ...other, item, forms: [item] }
   }
 
   #endOf(frame: TracedFrame): Pick<EvmTrace, 'status' | 'reason' | 'error' | 'cause'> {
@@ -117,9 +118,8 @@ function originOf(frame: TracedFrame): TracedFrame {
   return isPassedOn && frame.output.length > 0 ? originOf(inner) : frame
 }
 
-function argumentsOf({ inputs = [] }: AbiItem, input: Uint8Array): Record<string, DecodedAbiValue> {
-  const values = withNames(inputs, decodeAbi(inputs, input.subarray(SELECTOR_BYTES)))
-  return Object.fromEntries(values.map((value, at) => [inputs[at]?.name || at, value]))
+function argumentsOf({ inputs = [] }: AbiItem, input: Uint8Array): Record<string, NamedAbiValue> {
+  return namedArguments(inputs, decodeAbi(inputs, input.subarray(SELECTOR_BYTES)))
 }
 
 /** Any contract can send or return bytes that do not fit a function. The trace still has the bytes. */

@@ -22,6 +22,21 @@ contract Mirror { event Transfer(address indexed to, address indexed from, uint 
 contract Mint { function pay() public { new Coin().pay(); } }`)
 const RIGHT = { a: 1n, b: 2n }
 
+describe('events of a name', () => {
+  const moved = artifact('Left').abi.find(({ name }) => name === 'Moved')!
+  const plain = { ...moved, inputs: moved.inputs!.map(({ name, type }) => ({ name, type })) }
+
+  it('are found by the form that fits, and a log that none or several fit is refused', () => {
+    const evm = createEvm()
+    const left = evm.deploy(artifact('Left'), [1])
+    const sent = left.send('move')
+    const both = evm.at([moved, plain, moved], left.address)
+    expect(both.events('Moved(uint256,uint256)', sent)).toMatchObject([{ args: RIGHT }])
+    for (const abi of [[plain], [moved, ...artifact('Right').abi]])
+      expect(() => evm.at(abi, left.address).events('Moved', sent)).toThrow('fits no form')
+  })
+})
+
 describe('an event is read with the ABI of its emitter', () => {
   it('also if the called contract and the latest one index another value', () => {
     const evm = createEvm()

@@ -84,7 +84,8 @@ describe.each([
     const { evm, shop } = open()
     expect(shop.read('swap', [{ left: 1, right: 'r' }])).toHaveProperty('left', 2n)
     expect(shop.read('pick(bool)', [true])).toBe(2n)
-    expect(() => shop.read('pick', [1])).toThrow(/ambiguous.*pick\(bool\)/)
+    expect([shop.read('pick', [1]), shop.read('pick', [true])]).toEqual([1n, 2n])
+    expect(() => shop.read('pick', ['1'])).toThrow(/ambiguous.*pick\(bool\)/)
     expect(() => evm.deploy(Linked)).toThrow(/needs the library Doubler/)
     const libraries = { Doubler: evm.deploy(Doubler).address }
     expect(evm.deploy(Linked, [], { libraries }).read('twice', [4])).toBe(8n)

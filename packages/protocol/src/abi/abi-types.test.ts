@@ -19,20 +19,25 @@ type Values<TType extends string> = readonly [
 ]
 type Result<TType extends string> = FunctionResults<Echo<TType>, 'echo'>[0]
 type Argument<TType extends string> = FunctionArguments<Echo<TType>, 'echo'>[0]
-type Grid<T> = readonly (readonly T[])[]
+type Pair<T> = readonly [T, T]
 
 describe('types of arrays', () => {
-  it('gives a result one level for each dimension', () => {
-    expectTypeOf<Result<'uint256[2]'>>().toEqualTypeOf<readonly bigint[]>()
-    expectTypeOf<Result<'uint256[2][]'>>().toEqualTypeOf<Grid<bigint>>()
-    expectTypeOf<Result<'uint256[][]'>>().toEqualTypeOf<Grid<bigint>>()
-    expectTypeOf<Result<'bytes32[][3][2]'>>().toEqualTypeOf<readonly Grid<string>[]>()
-    expectTypeOf<Result<'tuple[2][]'>>().toEqualTypeOf<Grid<readonly [boolean]>>()
+  it('gives a result one level for each dimension, and the first one is the innermost', () => {
+    expectTypeOf<Result<'uint256[2]'>>().toEqualTypeOf<Pair<bigint>>()
+    expectTypeOf<Result<'uint256[2][]'>>().toEqualTypeOf<readonly Pair<bigint>[]>()
+    expectTypeOf<Result<'uint256[][]'>>().toEqualTypeOf<readonly (readonly bigint[])[]>()
+    expectTypeOf<Result<'bool[][1][2]'>>().toEqualTypeOf<Pair<readonly [readonly boolean[]]>>()
+    expectTypeOf<Result<'tuple[2][]'>>().toEqualTypeOf<readonly Pair<readonly [boolean]>[]>()
   })
 
   it('gives an argument one level for each dimension', () => {
     expectTypeOf<Argument<'bool[]'>>().toEqualTypeOf<readonly boolean[]>()
-    expectTypeOf<Argument<'uint256[2][]'>>().toEqualTypeOf<Grid<bigint | number>>()
-    expectTypeOf<Argument<'bool[][2]'>>().toEqualTypeOf<Grid<boolean>>()
+    expectTypeOf<Argument<'uint256[2][]'>>().toEqualTypeOf<readonly Pair<bigint | number>[]>()
+    expectTypeOf<Argument<'bool[][2]'>>().toEqualTypeOf<Pair<readonly boolean[]>>()
+  })
+
+  it('gives a long array no length', () => {
+    expectTypeOf<Result<'bool[64]'>['length']>().toEqualTypeOf<64>()
+    expectTypeOf<Result<'bool[10000]'>>().toEqualTypeOf<readonly boolean[]>()
   })
 })

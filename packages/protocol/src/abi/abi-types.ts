@@ -6,8 +6,18 @@
 import { InvalidAbiError } from '../errors.ts'
 import type { AbiItem } from './contract.ts'
 import type { DecodedAbiValue } from './decode.ts'
-import type { AbiValue } from './encode.ts'
 import type { AbiParameter } from './type.ts'
+import type {
+  AbiArgument,
+  ArgumentOf,
+  ArgumentsOf,
+  ComponentsOf,
+  ListOf,
+  NamedAbiValue,
+  NamedOf,
+  RecordOf,
+  StructOf,
+} from './value-types.ts'
 
 /** An error declared by a contract, since Solidity 0.8. */
 export interface AbiErrorItem {
@@ -45,12 +55,14 @@ export function itemsOf(abi: AnyAbi): readonly AbiItem[] {
   return abi.filter((item): item is AbiItem => item.type !== 'error')
 }
 
-/** Whether the compiler does not know the entries of the ABI. */
-type IsWide<TAbi extends AnyAbi> = number extends TAbi['length'] ? true : false
+/** Whether the compiler does not know the entries of the ABI. It need not know their order or their number. */
+type IsWide<TAbi extends AnyAbi> = string extends AnyNameOf<TAbi[number]> ? true : false
+type AnyNameOf<TItem> = TItem extends unknown ? TItem['name' & keyof TItem] : never
 
-type FunctionsOf<TAbi extends AnyAbi> = Extract<TAbi[number], { readonly type: 'function' }>
-type EventsOf<TAbi extends AnyAbi> = Extract<TAbi[number], { readonly type: 'event' }>
-type ConstructorOf<TAbi extends AnyAbi> = Extract<TAbi[number], { readonly type: 'constructor' }>
+type EntriesOf<TAbi extends AnyAbi, TType> = Extract<TAbi[number], { readonly type: TType }>
+type FunctionsOf<TAbi extends AnyAbi> = EntriesOf<TAbi, 'function'>
+/** The log of an anonymous event does not tell which event it is. */
+type EventsOf<TAbi extends AnyAbi> = Exclude<EntriesOf<TAbi, 'event'>, { readonly anonymous: true }>
 
 type NameOf<TItem> = TItem extends { readonly name: infer TName extends string } ? TName : never
 type InputsOf<TItem> = TItem extends { readonly inputs: infer T extends readonly AbiParameter[] }
@@ -60,8 +72,8 @@ type OutputsOf<TItem> = TItem extends { readonly outputs: infer T extends readon
   ? T
   : readonly []
 
-/** `set(uint256,string)`, which identifies an overloaded function. */
-type SignatureOf<TItem> = TItem extends AbiItem
+/** `set(uint256,string)`, which identifies an overloaded function or event. */
+type SignatureOf<TItem> = TItem extends unknown
   ? `${NameOf<TItem>}(${TypesOf<InputsOf<TItem>>})`
   : never
 type TypesOf<T extends readonly AbiParameter[]> = T extends readonly [
@@ -73,153 +85,139 @@ type TypesOf<T extends readonly AbiParameter[]> = T extends readonly [
 type TypeText<T extends AbiParameter> = T['type'] extends `tuple${infer TArray}`
   ? `(${TypesOf<ComponentsOf<T>>})${TArray}`
   : T['type']
-type ComponentsOf<T extends AbiParameter> = T extends {
-  readonly components: infer TComponents extends readonly AbiParameter[]
-}
-  ? TComponents
-  : readonly []
+
+/** The entries of a name or signature; several for an overloaded name. */
+type Named<TItem, TName extends string> = TName extends `${string}(${string}`
+  ? WithSignature<TItem, TName>
+  : Extract<TItem, { readonly name: TName }>
+type WithSignature<TItem, TSignature> = TItem extends unknown
+  ? TSignature extends SignatureOf<TItem>
+    ? TItem
+    : never
+  : never
 
 /** Identifies a function by its name or its signature. */
 export type FunctionName<TAbi extends AnyAbi> =
   IsWide<TAbi> extends true ? string : NameOf<FunctionsOf<TAbi>> | SignatureOf<FunctionsOf<TAbi>>
 
-/** The events that an ABI declares; any text if the compiler does not know its entries. */
-export type EventName<TAbi extends AnyAbi> =
-  IsWide<TAbi> extends true ? string : NameOf<EventsOf<TAbi>>
-
-/** The functions of a name or signature; several for an overloaded name. */
-type FunctionNamed<TAbi extends AnyAbi, TName extends string> =
-  FunctionsOf<TAbi> extends infer TItem
-    ? TItem extends AbiItem
-      ? TName extends NameOf<TItem> | SignatureOf<TItem>
-        ? TItem
-        : never
-      : never
-    : never
+/** The ABI without the functions that it declares as writing. */
+export type ViewsOf<TAbi extends AnyAbi> = readonly Exclude<
+  TAbi[number],
+  { readonly stateMutability: 'nonpayable' | 'payable' } | { readonly constant: false }
+>[]
 
 /** Arguments of a function. */
 export type FunctionArguments<TAbi extends AnyAbi, TName extends string> =
   IsWide<TAbi> extends true
     ? readonly AbiArgument[]
-    : ArgumentsOf<InputsOf<FunctionNamed<TAbi, TName>>>
+    : ArgumentsOf<InputsOf<Named<FunctionsOf<TAbi>, TName>>>
 
-/** Return values of a function, as a list. */
-export type FunctionResults<TAbi extends AnyAbi, TName extends string> =
-  IsWide<TAbi> extends true
-    ? readonly DecodedAbiValue[]
-    : ResultsOf<OutputsOf<FunctionNamed<TAbi, TName>>>
+/**
+ * Lets the compiler infer the given arguments as `TGiven`, but only for an overloaded name. It reports a misspelt field of
+ * a struct only where it infers nothing.
+ */
+export type GivenArguments<TAbi extends AnyAbi, TName extends string, TGiven> =
+  IsUnion<SignatureOf<Named<FunctionsOf<TAbi>, TName>>> extends true
+    ? TGiven
+    : FunctionArguments<TAbi, TName>
+type IsUnion<T, TAll = T> = T extends unknown ? ([TAll] extends [T] ? false : true) : never
 
-/** The result of a function: nothing, its only value, or the list of its values. Lists and structs have names. */
-export type FunctionResult<TAbi extends AnyAbi, TName extends string> =
+/** The outputs of the overloads that take these arguments, or of all if the arguments do not decide. */
+type OutputsFor<TAbi extends AnyAbi, TName extends string, TGiven> = OutputsOf<
+  Taking<Named<FunctionsOf<TAbi>, TName>, TGiven>
+>
+type Taking<TItem, TGiven> = [OneTaking<TItem, TGiven>] extends [never]
+  ? TItem
+  : OneTaking<TItem, TGiven>
+type OneTaking<TItem, TGiven> = TItem extends unknown
+  ? TGiven extends ArgumentsOf<InputsOf<TItem>>
+    ? TItem
+    : never
+  : never
+
+/** Return values of a function, as a list. Structs are lists too. */
+export type FunctionResults<TAbi extends AnyAbi, TName extends string, TGiven = unknown> =
+  IsWide<TAbi> extends true ? readonly DecodedAbiValue[] : ListOf<OutputsFor<TAbi, TName, TGiven>>
+
+/** The result of a function: nothing, its only value, or its values in the form of a struct. */
+export type FunctionResult<TAbi extends AnyAbi, TName extends string, TGiven = unknown> =
   IsWide<TAbi> extends true
-    ? DecodedAbiValue | undefined
-    : OnlyResult<OutputsOf<FunctionNamed<TAbi, TName>>>
+    ? NamedAbiValue | undefined
+    : OnlyResult<OutputsFor<TAbi, TName, TGiven>>
 
 type OnlyResult<T extends readonly AbiParameter[]> = T extends readonly []
   ? undefined
   : T extends readonly [infer TOnly extends AbiParameter]
     ? NamedOf<TOnly>
-    : NamedList<T>
-
-type NamedList<T extends readonly AbiParameter[]> = {
-  readonly [TIndex in keyof T]: NamedOf<T[TIndex]>
-} & {
-  readonly [TPart in T[number] as Exclude<TPart['name'], '' | keyof unknown[]>]: NamedOf<TPart>
-}
-type NamedOf<T extends AbiParameter> = NamedOfType<T['type'], ComponentsOf<T>>
-type NamedOfType<
-  TType extends string,
-  TParts extends readonly AbiParameter[],
-> = TType extends `tuple[${string}]${infer TDimensions}`
-  ? readonly NamedOfType<`tuple${TDimensions}`, TParts>[]
-  : TType extends 'tuple'
-    ? NamedList<TParts>
-    : ResultOfType<TType, TParts>
-
-/** Conditions on the indexed values of an event, by name: a value, a list of alternatives, or `null` for any. */
-export type EventFilter<TAbi extends AnyAbi, TName extends string> =
-  IsWide<TAbi> extends true
-    ? Readonly<Record<string, AbiArgument | null | undefined>>
-    : Conditions<InputsOf<Extract<EventsOf<TAbi>, { readonly name: TName }>>>
-
-type Conditions<T extends readonly AbiParameter[]> = {
-  readonly [TPart in Extract<T[number], { readonly indexed: true }> as TPart['name']]?:
-    | ArgumentOf<TPart>
-    | readonly ArgumentOf<TPart>[]
-    | null
-    | undefined
-}
+    : StructOf<T>
 
 /** Arguments of the constructor. */
 export type ConstructorArguments<TAbi extends AnyAbi> =
   IsWide<TAbi> extends true
     ? readonly AbiArgument[]
-    : [ConstructorOf<TAbi>] extends [never]
+    : [EntriesOf<TAbi, 'constructor'>] extends [never]
       ? readonly []
-      : ArgumentsOf<InputsOf<ConstructorOf<TAbi>>>
+      : ArgumentsOf<InputsOf<EntriesOf<TAbi, 'constructor'>>>
+
+/** A list of arguments, which may be left out where an empty one fits, and options. */
+export type ArgumentsAnd<TArguments, TOptions> = readonly [] extends TArguments
+  ? [args?: TArguments, options?: TOptions]
+  : [args: TArguments, options?: TOptions]
+
+/** Identifies events by their name or their signature; any text if the compiler does not know the entries of the ABI. */
+export type EventName<TAbi extends AnyAbi> =
+  IsWide<TAbi> extends true ? string : NameOf<EventsOf<TAbi>> | SignatureOf<EventsOf<TAbi>>
+
+type EventsNamed<TAbi extends AnyAbi, TName extends string> = string extends TName
+  ? EventsOf<TAbi>
+  : '*' extends TName
+    ? EventsOf<TAbi>
+    : Named<EventsOf<TAbi>, TName>
 
 /** Values of an event, by name. */
-export type EventArguments<TAbi extends AnyAbi, TName extends string> =
+export type EventArguments<TAbi extends AnyAbi, TName extends string> = EventOf<TAbi, TName>['args']
+
+/** Conditions on values that all these events have, by name: a value, a list of alternatives, or `null` for any. */
+export type EventFilter<TAbi extends AnyAbi, TName extends string> =
   IsWide<TAbi> extends true
-    ? Readonly<Record<string, DecodedAbiValue>>
-    : EventValues<InputsOf<Extract<EventsOf<TAbi>, { readonly name: TName }>>>
+    ? Readonly<Record<string, AbiArgument | null | undefined>>
+    : Conditions<Comparable<InputsOf<EventsNamed<TAbi, TName>>>>
 
-type EventValues<T extends readonly AbiParameter[]> = {
-  readonly [TParameter in T[number] as TParameter['name']]: ResultOf<TParameter>
-} & UnnamedValues<T>
-
-/** A value without a name has its position. */
-type UnnamedValues<T extends readonly AbiParameter[]> = '' extends T[number]['name']
+type Comparable<T extends readonly AbiParameter[]> = T extends unknown
   ? {
-      readonly [
-        TIndex in keyof T & `${number}` as T[TIndex] extends { readonly name: '' } ? TIndex : never
-      ]: T[TIndex] extends AbiParameter ? ResultOf<T[TIndex]> : never
+      [
+        TPart in Exclude<T[number], { readonly type: 'tuple' | `${string}]` }> as TPart['name']
+      ]: ArgumentOf<TPart>
     }
-  : unknown
+  : never
+/** The keys of a union are those that all its members have. An empty object type would accept any key. */
+type Conditions<TValues, TKeys extends keyof TValues = keyof TValues> = [TKeys] extends [never]
+  ? Readonly<Record<string, never>>
+  : { readonly [TKey in TKeys]?: TValues[TKey] | readonly TValues[TKey][] | null | undefined }
 
-/** A value for a parameter. A tuple is a list, or an object with the names of its components. */
-export type AbiArgument =
-  | AbiValue
-  | readonly AbiArgument[]
-  | { readonly [name: string]: AbiArgument }
-
-type ArgumentsOf<T extends readonly AbiParameter[]> = {
-  readonly [TIndex in keyof T]: ArgumentOf<T[TIndex]>
-}
-type ResultsOf<T extends readonly AbiParameter[]> = {
-  readonly [TIndex in keyof T]: ResultOf<T[TIndex]>
+/** What is decoded with an entry that the compiler does not know. */
+interface AnyDecoded {
+  readonly name: string
+  readonly args: Readonly<Record<string, NamedAbiValue>>
 }
 
-type ArgumentOf<T extends AbiParameter> = ArgumentOfType<T['type'], ComponentsOf<T>>
-/** Each step removes one pair of brackets. Lengths are not part of the type, so their order does not matter. */
-type ArgumentOfType<
-  TType extends string,
-  TParts extends readonly AbiParameter[],
-> = TType extends `${infer TItem}[${string}]${infer TDimensions}`
-  ? readonly ArgumentOfType<`${TItem}${TDimensions}`, TParts>[]
-  : TType extends 'tuple'
-    ? | ArgumentsOf<TParts>
-      | { readonly [TPart in TParts[number] as TPart['name']]: ArgumentOf<TPart> }
-    : TType extends `${'u' | ''}int${string}`
-      ? bigint | number
-      : TType extends 'bool'
-        ? boolean
-        : TType extends 'address' | 'string' | `bytes${string}`
-          ? string | Uint8Array
-          : AbiArgument
+/** A union with one member for each entry, so that a test of `name` narrows `args`. */
+type Decoded<TItem> = TItem extends unknown
+  ? { readonly name: NameOf<TItem>; readonly args: RecordOf<InputsOf<TItem>> }
+  : never
 
-type ResultOf<T extends AbiParameter> = ResultOfType<T['type'], ComponentsOf<T>>
-type ResultOfType<
-  TType extends string,
-  TParts extends readonly AbiParameter[],
-> = TType extends `${infer TItem}[${string}]${infer TDimensions}`
-  ? readonly ResultOfType<`${TItem}${TDimensions}`, TParts>[]
-  : TType extends 'tuple'
-    ? ResultsOf<TParts>
-    : TType extends `${'u' | ''}int${string}`
-      ? bigint
-      : TType extends 'bool'
-        ? boolean
-        : TType extends 'address' | 'string' | `bytes${string}`
-          ? string
-          : DecodedAbiValue
+/** Name and arguments of the events with these names or signatures. `*` stands for all. */
+export type EventOf<TAbi extends AnyAbi, TName extends string> =
+  IsWide<TAbi> extends true ? AnyDecoded : Decoded<EventsNamed<TAbi, TName>>
+
+/** Name and arguments of a call of any function. */
+export type CallOf<TAbi extends AnyAbi> =
+  IsWide<TAbi> extends true ? AnyDecoded : Decoded<FunctionsOf<TAbi>>
+
+/** Name and arguments of any error: a declared one, a message, or a check of the compiler. */
+export type ErrorOf<TAbi extends AnyAbi> =
+  IsWide<TAbi> extends true
+    ? AnyDecoded
+    : | Decoded<EntriesOf<TAbi, 'error'>>
+      | { readonly name: 'Error'; readonly args: { readonly message: string } }
+      | { readonly name: 'Panic'; readonly args: { readonly code: bigint } }

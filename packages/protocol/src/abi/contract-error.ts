@@ -1,18 +1,18 @@
 import { equalBytes, fromHex, isBcosError } from '@bcos-ts/common'
 import type { CryptoSuite } from '@bcos-ts/common/crypto'
 import { bytesArgument } from '@bcos-ts/common/internal'
-import type { AnyAbi, AbiErrorItem } from './abi-types.ts'
+import type { Abi, AbiErrorItem, AnyAbi, ErrorOf } from './abi-types.ts'
 import { decodeErrorText, selectorOf, signatureOf } from './contract.ts'
 import { decodeAbi, type DecodedAbiValue } from './decode.ts'
+import { namedArguments } from './named-values.ts'
 import { panicMeaning } from './panic.ts'
 import type { AbiParameter } from './type.ts'
 
-/** Reason why a contract reverted, from its output. */
-export interface ContractError {
-  /** Name in the source code; `Error` for a message, `Panic` for a check of the compiler. */
-  readonly name: string
-  /** By name. Values without a name are stored by position. */
-  readonly args: Readonly<Record<string, DecodedAbiValue>>
+/**
+ * Reason why a contract reverted, from its output. `name` is that in the source code, `Error` for a message, or `Panic` for a
+ * check of the compiler. `args` has the values by name, and those without a name by position.
+ */
+export type ContractError<TAbi extends AnyAbi = Abi> = ErrorOf<TAbi> & {
   /** Readable text: the message, the meaning of the panic, or name and arguments. */
   readonly text: string
 }
@@ -27,6 +27,11 @@ const DEPTH_MAX = 8
  * The error in the output of a failed call or transaction, with the errors of an ABI; `undefined` for unknown ones. To
  * decode errors of other contracts, add their ABIs to `abi`.
  */
+export function decodeContractError<const TAbi extends AnyAbi>(
+  abi: TAbi,
+  output: Uint8Array,
+  suite: CryptoSuite,
+): ContractError<TAbi> | undefined
 export function decodeContractError(
   abi: AnyAbi,
   output: Uint8Array,
@@ -67,14 +72,11 @@ function ofItem(
 ): ContractError | undefined {
   try {
     const values = decodeAbi(inputs, output.subarray(SELECTOR_BYTES))
-    const named = values.map(
-      (value, index) => [inputs[index]?.name || String(index), value] as const,
-    )
-    const shown = named.map(([key, value], index) => {
+    const shown = values.map((value, index) => {
       const text = textOf(inputs[index], value, abi, decoding)
-      return inputs[index]?.name ? `${key}: ${text}` : text
+      return inputs[index]?.name ? `${inputs[index].name}: ${text}` : text
     })
-    return { name, args: Object.fromEntries(named), text: `${name}(${shown.join(', ')})` }
+    return { name, args: namedArguments(inputs, values), text: `${name}(${shown.join(', ')})` }
   } catch (error) {
     // The output has this selector but belongs to another error.
     if (isBcosError(error)) return undefined

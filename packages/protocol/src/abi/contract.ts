@@ -83,16 +83,21 @@ const topicsOf = ({ inputs = [] }: AbiItem): number =>
   inputs.reduce((count, { indexed }) => count + Number(indexed === true), 1)
 
 /** Reads a log as a known event. Throws `PROTOCOL_INVALID_ABI` for a log that does not fit. */
-export function decodeEventAs(item: AbiItem, log: Pick<LogEntry, 'topics' | 'data'>): DecodedEvent {
+export function decodeEventAs(
+  item: AbiItem,
+  log: Pick<LogEntry, 'topics' | 'data'>,
+  decode: typeof decodeAbi = decodeAbi,
+): DecodedEvent {
   const inputs = item.inputs ?? []
-  const plain = decodeAbi(
+  const plain = decode(
     inputs.filter(({ indexed }) => indexed !== true),
     log.data,
   )
   let topic = 1
   let at = 0
   const values = inputs.map((input) => {
-    const value = input.indexed === true ? decodeTopic(input, log.topics[topic++]) : plain[at++]
+    const value =
+      input.indexed === true ? decodeTopic(input, log.topics[topic++], decode) : plain[at++]
     if (value === undefined) throw new InvalidAbiError(input.type, 'the log has too few topics')
     return { name: input.name ?? '', value }
   })
@@ -104,11 +109,12 @@ export function decodeEventAs(item: AbiItem, log: Pick<LogEntry, 'topics' | 'dat
 function decodeTopic(
   input: AbiParameter,
   topic: Uint8Array | undefined,
+  decode: typeof decodeAbi,
 ): DecodedAbiValue | undefined {
   if (topic === undefined) return undefined
   const type = parseAbiType(input)
   const isHashed = isDynamic(type) || type.kind === 'array' || type.kind === 'tuple'
-  return isHashed ? `0x${toHex(topic)}` : decodeAbi([input], topic)[0]
+  return isHashed ? `0x${toHex(topic)}` : decode([input], topic)[0]
 }
 
 const ERROR_SIGNATURE = 'Error(string)'

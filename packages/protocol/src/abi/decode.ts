@@ -19,6 +19,25 @@ export function decodeAbi(
 }
 
 /**
+ * The same as {@link decodeAbi}, but also refuses data that was encoded for other types: a value beyond the range of its
+ * type, a head of another size, and further words.
+ */
+export function decodeExactly(
+  types: readonly (string | AbiParameter)[],
+  bytes: Uint8Array,
+): DecodedAbiValue[] {
+  const data = new AbiData(bytesArgument(bytes, 'data'), true)
+  const values = decodeTuple(types.map(parseAbiType), { data, base: 0 })
+  const rest = data.bytes.subarray(data.end)
+  // Old compilers pad a text with too few or too many zeros.
+  const isPadding = data.hasByteString && (rest.length < WORD || isZero(rest))
+  data.demand(rest.length === 0 || isPadding, 'further bytes follow the values')
+  return values
+}
+
+const isZero = (bytes: Uint8Array): boolean => bytes.every((byte) => byte === 0)
+
+/**
  * Encoders write each value once. If many offsets could refer to the same place, short data could expand without limit.
  */
 const READS_OF_BYTE = 4
@@ -27,9 +46,14 @@ const READS_OF_BYTE = 4
 class AbiData {
   readonly bytes: Uint8Array
   readonly length: number
+  readonly isExact: boolean
+  /** Behind the last byte that was read. */
+  end = 0
+  hasByteString = false
   #left: number
 
-  constructor(bytes: Uint8Array) {
+  constructor(bytes: Uint8Array, isExact = false) {
+    this.isExact = isExact
     this.bytes = bytes
     this.length = bytes.length
     this.#left = READS_OF_BYTE * (bytes.length + WORD)
@@ -37,7 +61,13 @@ class AbiData {
 
   read(start: number, end: number): Uint8Array {
     this.spend(end - start)
+    this.end = Math.max(this.end, end)
     return this.bytes.subarray(start, end)
+  }
+
+  /** States a condition of exact decoding. */
+  demand(isMet: boolean, fault = 'a value is beyond the range of its type'): void {
+    if (this.isExact && !isMet) throw new InvalidAbiError('data', fault)
   }
 
   spend(count: number): void {
@@ -53,26 +83,45 @@ interface Frame {
 }
 
 function decodeTuple(types: readonly AbiType[], frame: Frame): DecodedAbiValue[] {
-  let at = frame.base
-  return types.map((type) => {
-    const place = isDynamic(type) ? frame.base + smallInteger(frame.data, at, 'offset') : at
+  const { data, base } = frame
+  let at = base
+  let tail: number | undefined
+  const values = types.map((type) => {
+    const offset = isDynamic(type) ? smallInteger(data, at, 'offset') : undefined
+    const place = offset === undefined ? at : base + offset
+    tail ??= offset
     at += headBytes(type)
-    return decodeValue(type, frame.data, place)
+    return decodeValue(type, data, place)
   })
+  data.demand(tail === undefined || base + tail === at, 'the head has another size')
+  return values
 }
 
 function decodeValue(type: AbiType, data: AbiData, at: number): DecodedAbiValue {
   switch (type.kind) {
     case 'uint':
-      return BigInt.asUintN(type.bits, bytesToBigInt(word(data, at)))
-    case 'int':
-      return BigInt.asIntN(type.bits, bytesToBigInt(word(data, at)))
-    case 'bool':
-      return bytesToBigInt(word(data, at)) !== 0n
-    case 'address':
-      return to0x(word(data, at).subarray(12))
-    case 'fixedBytes':
-      return to0x(word(data, at).subarray(0, type.length))
+    case 'int': {
+      const whole = bytesToBigInt(word(data, at))
+      const value =
+        type.kind === 'uint' ? BigInt.asUintN(type.bits, whole) : BigInt.asIntN(type.bits, whole)
+      data.demand(value === whole || BigInt.asUintN(256, value) === whole)
+      return value
+    }
+    case 'bool': {
+      const whole = bytesToBigInt(word(data, at))
+      data.demand(whole <= 1n)
+      return whole !== 0n
+    }
+    case 'address': {
+      const whole = word(data, at)
+      data.demand(isZero(whole.subarray(0, 12)))
+      return to0x(whole.subarray(12))
+    }
+    case 'fixedBytes': {
+      const whole = word(data, at)
+      data.demand(isZero(whole.subarray(type.length)))
+      return to0x(whole.subarray(0, type.length))
+    }
     case 'bytes':
       return to0x(byteString(data, at))
     case 'string':
@@ -120,5 +169,6 @@ function byteString(data: AbiData, at: number): Uint8Array {
   if (start + length > data.length) {
     throw new InvalidAbiError('data', `${length} bytes from byte ${start} are cut off`)
   }
+  data.hasByteString = true
   return data.read(start, start + length)
 }

@@ -103,3 +103,8 @@ export function canonicalType(parameter: AbiParameter): string {
   const inner = (parameter.components ?? []).map(canonicalType).join(',')
   return `(${inner})${parameter.type.slice('tuple'.length)}`
 }
+
+/** The parameter of one item of an array. */
+export function itemOf(array: AbiParameter): AbiParameter {
+  return { ...array, type: array.type.slice(0, array.type.lastIndexOf('[')) }
+}

@@ -1,10 +1,9 @@
 import { isBcosError } from '@bcos-ts/common'
 import { InvalidAbiError } from '../errors.ts'
-import type { AbiArgument } from './abi-types.ts'
 import type { AbiItem } from './contract.ts'
-import type { DecodedAbiValue } from './decode.ts'
 import { type AbiValue, encodeAbi } from './encode.ts'
-import type { AbiParameter } from './type.ts'
+import { type AbiParameter, itemOf } from './type.ts'
+import type { AbiArgument } from './value-types.ts'
 
 /** Encodes the arguments of an entry. Throws `PROTOCOL_INVALID_ABI`, whose message names the entry and the argument. */
 export function encodeArguments(item: AbiItem, args: readonly AbiArgument[]): Uint8Array {
@@ -34,30 +33,32 @@ function fits(input: AbiParameter, args: readonly AbiArgument[]): boolean {
   }
 }
 
-/**
- * Gives a list of values, and the structs in it, properties with the names of their parameters. These are not enumerable,
- * so a list is compared and printed as before. Names of arrays' own members, such as `length`, are left out.
- */
-export function withNames<TList extends readonly DecodedAbiValue[]>(
-  parameters: readonly AbiParameter[],
-  values: TList,
-): TList {
-  for (const [index, parameter] of parameters.entries()) {
-    const value = values[index]
-    nameStructs(parameter, value)
-    const { name } = parameter
-    if (name && !(name in values)) Object.defineProperty(values, name, { value })
+/** Whether the arguments have the TypeScript types of the entry's parameters. That tells overloads apart. */
+export const takes = ({ inputs = [] }: AbiItem, args: readonly AbiArgument[]): boolean =>
+  haveTypes(inputs, args)
+
+const haveTypes = (parameters: readonly AbiParameter[], args: readonly AbiArgument[]): boolean =>
+  parameters.length === args.length && parameters.every((one, at) => hasType(one, args[at]!))
+
+function hasType(parameter: AbiParameter, argument: AbiArgument): boolean {
+  const { type, components = [] } = parameter
+  if (type.endsWith(']')) {
+    const length = /(\d+)\]$/.exec(type)?.[1]
+    if (!isList(argument) || Number(length ?? argument.length) !== argument.length) return false
+    return argument.every((one) => hasType(itemOf(parameter), one))
   }
-  return values
+  if (isList(argument)) return type === 'tuple' && haveTypes(components, argument)
+  if (isNamed(argument)) {
+    const fields = components.map(({ name }) => argument[name]!)
+    return Object.keys(argument).length === fields.length && haveTypes(components, fields)
+  }
+  return hasElementaryType(type, argument)
 }
 
-/** The same for the structs in one value. */
-export function nameStructs(parameter: AbiParameter, value: DecodedAbiValue | undefined): void {
-  const { type, components } = parameter
-  if (components === undefined || typeof value !== 'object') return
-  if (type === 'tuple') return void withNames(components, value)
-  const item = { ...parameter, type: type.slice(0, type.lastIndexOf('[')) }
-  for (const one of value) nameStructs(item, one)
+function hasElementaryType(type: string, argument: AbiValue): boolean {
+  if (type.includes('int')) return typeof argument === 'bigint' || typeof argument === 'number'
+  if (type === 'bool') return typeof argument === 'boolean'
+  return type !== 'tuple' && (typeof argument === 'string' || ArrayBuffer.isView(argument))
 }
 
 /** Converts arguments for the codec: tuples with names become lists. */
@@ -75,7 +76,7 @@ function toAbiValue(parameter: AbiParameter, argument: AbiArgument): AbiValue {
   const { type, components } = parameter
   if (components === undefined) return plain(argument)
   if (type.endsWith(']')) {
-    const item = { ...parameter, type: type.slice(0, type.lastIndexOf('[')) }
+    const item = itemOf(parameter)
     return isList(argument) ? argument.map((one) => toAbiValue(item, one)) : plain(argument)
   }
   if (isList(argument)) return toAbiValues(components, argument)

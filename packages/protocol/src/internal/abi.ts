@@ -5,25 +5,32 @@
 export * from '../abi/index.ts'
 export {
   type Abi,
-  type AbiArgument,
   type AbiErrorItem,
   type AnyAbi,
+  type ArgumentsAnd,
+  type CallOf,
   type ConstructorArguments,
   type EventArguments,
   type EventFilter,
   type EventName,
+  type EventOf,
   type FunctionArguments,
   type FunctionName,
   type FunctionResult,
   type FunctionResults,
+  type GivenArguments,
   itemsOf,
+  type ViewsOf,
   type WithNames,
 } from '../abi/abi-types.ts'
 export { type ContractError, decodeContractError } from '../abi/contract-error.ts'
 export { decodeEventAs, eventItemOf } from '../abi/contract.ts'
 export { fitsAnyContract, layoutOf } from '../abi/event-layout.ts'
 export { type ArtifactCode, codeTextOf, linkedCode, type LinkReferences } from '../abi/linking.ts'
-export { encodeArguments, nameStructs, toAbiValues, withNames } from '../abi/values.ts'
+export { encodeArguments, takes, toAbiValues } from '../abi/values.ts'
+export type { AbiArgument, NamedAbiValue } from '../abi/value-types.ts'
+export { namedArguments, namedResult } from '../abi/named-values.ts'
+export { type LogReading, readLog, readOutput } from '../abi/fitting-form.ts'
 export { decodeErrorText, encodeErrorText } from '../abi/contract.ts'
 export { type AbiType, parseAbiType } from '../abi/type.ts'
 export {

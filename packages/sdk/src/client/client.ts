@@ -160,7 +160,10 @@ export class Client extends GroupQueries {
     this.#groups = groups
     this.#groups.set(this.groupId, this)
     this.#heights = new HeightTracker(this, clock)
-    this.#reads = new SharedReads({ queries: this, timers, clock, pace: this.#pace })
+    this.#reads = new SharedReads(
+      { queries: this, timers, clock, pace: this.#pace },
+      init.verify === undefined,
+    )
     const suite = (): Promise<CryptoSuite> => this.suite()
     this.#signing = new HiddenOrder(this.timers)
     this.#submitter = new Submitter({

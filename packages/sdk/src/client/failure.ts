@@ -25,10 +25,10 @@ export function reasonOf(
 ): FailureReason {
   const contractError = decodeContractError(abi, output, suite)
   if (contractError !== undefined)
-    return { reason: contractError.text, nativeCode: null, contractError }
+    return { reason: contractError.text, nativeCode: null, contractError, output }
   const isNative = to !== undefined && NATIVE_ADDRESS.test(bareHex(to))
   const nativeCode = isNative && output.length === WORD ? codeOf(output) : null
-  return { reason: `${statusMessage(status)}${unknownError(status, output)}`, nativeCode }
+  return { reason: `${statusMessage(status)}${unknownError(status, output)}`, nativeCode, output }
 }
 
 /** An unknown error is identified by its selector, which can be searched for in the source. */

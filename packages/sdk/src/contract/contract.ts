@@ -1,12 +1,6 @@
-import { bareHex, bytesArgument, concatBytes, fromHex, isBcosError } from '@bcos-ts/common/internal'
+import { bareHex, isBcosError } from '@bcos-ts/common/internal'
 import { guomiSuite, standardSuite } from '@bcos-ts/crypto'
-import {
-  type AbiItem,
-  type DecodedAbiValue,
-  type DecodedEvent,
-  decodeResult,
-  signatureOf,
-} from '@bcos-ts/protocol/abi'
+import type { AbiItem } from '@bcos-ts/protocol/abi'
 import {
   type Address,
   type CryptoSuite,
@@ -15,109 +9,48 @@ import {
 } from '@bcos-ts/protocol/internal'
 import {
   type Abi,
-  type AbiArgument,
   type AnyAbi,
+  type ArgumentsAnd,
   type ConstructorArguments,
   type ContractError,
   decodeContractError,
-  encodeArguments,
-  type EventArguments,
-  type EventFilter,
-  type EventName,
   type FunctionArguments,
   type FunctionName,
   type FunctionResult,
   type FunctionResults,
-  decodeEventAs,
-  eventItemOf,
-  fitsAnyContract,
-  itemsOf,
-  nameStructs,
-  withNames,
+  type GivenArguments,
+  type ViewsOf,
 } from '@bcos-ts/protocol/internal/abi'
 import type { SigningAccount } from '../account.ts'
 import type { Client } from '../client/client.ts'
-import { InvalidArtifactError, NoAccountError } from '../errors.ts'
+import { type CallFailedError, NoAccountError, type TransactionFailedError } from '../errors.ts'
 import type { ReceiptLog, TransactionReceipt } from '../receipt.ts'
-import type { EventLog, WatchedLogs } from '../subscriptions/log-filter.ts'
-import { positionOf } from '../subscriptions/position.ts'
-import type { Subscription, WatchOptions } from '../subscriptions/subscription.ts'
-import { type Artifact, artifactCode } from './artifact.ts'
+import type { Subscription } from '../subscriptions/subscription.ts'
+import type { Artifact } from './artifact.ts'
+import { assertChecksum } from './checksum.ts'
 import { type DecodedInput, decodeInput } from './decode-input.ts'
+import { type Deployment, prepareDeployment } from './deployment.ts'
 import { prepareCall } from './encode-input.ts'
-import { topicsOf } from './event-filter.ts'
-import { eventNamed } from './find-item.ts'
+import { EventDecoder, type UndecodedLogError } from './event-decoder.ts'
+import { type EventSource, searchContract, watchContract } from './event-stream.ts'
+import type {
+  ContractEvent,
+  ContractEventsOptions,
+  EventArgumentsOption,
+  EventChoice,
+  PastEventsOptions,
+  ResumableEvent,
+} from './event-types.ts'
+import { functionCalledBy } from './find-item.ts'
 import { assertBlockNumber, readAtBlock } from './read-at-block.ts'
-import { type DeployOptions, publishedData } from './registration.ts'
-import { assertTimeUnitsFit, timeMarkOf } from './time-units.ts'
+import type { DeployOptions } from './registration.ts'
+import { type ContractResult, type Results, resultsOf, withResults } from './results.ts'
 
 /** What a contract needs besides its address. `account` signs its transactions and is the caller of its calls. */
 export interface ContractInit<TAbi extends AnyAbi = Abi> {
   readonly client: Client
   readonly account: SigningAccount
   readonly abi: TAbi
-}
-
-/** An event of a contract. */
-export interface ContractEvent<TAbi extends AnyAbi = Abi, TName extends string = string> {
-  readonly name: TName
-  /**
-   * By name. Values without a name are stored by position. For an indexed value of dynamic size only its hash is
-   * available, as `0x` text.
-   */
-  readonly args: EventArguments<TAbi, TName>
-  /** Only if another contract than this one has emitted the event: the address of that contract. */
-  readonly emitter?: string
-}
-
-/** An event with its position in the chain. */
-export interface WatchedEvent<
-  TAbi extends AnyAbi = Abi,
-  TName extends string = string,
-> extends ContractEvent<TAbi, TName> {
-  readonly log: EventLog
-}
-
-/** An event from which a subscription can resume. */
-export interface ResumableEvent<
-  TAbi extends AnyAbi = Abi,
-  TName extends string = string,
-> extends WatchedEvent<TAbi, TName> {
-  /** Store it with the event, and pass it as `after` to resume. Positions of a group sort as text. */
-  readonly position: string
-}
-
-/** Result of a transaction to a contract. */
-export interface ContractResult<TAbi extends AnyAbi = Abi, TName extends string = string> {
-  readonly receipt: TransactionReceipt
-  /** Return values of the function. */
-  readonly values: FunctionResults<TAbi, TName>
-  /**
-   * Events of this ABI. Those of other contracts have `emitter`, and are left out if this ABI could swap their values. Decode
-   * them from `receipt.logs` with `decodeEvents` of their own contract.
-   */
-  readonly events: readonly ContractEvent<TAbi, EventName<TAbi>>[]
-}
-
-/** Narrows a subscription to a range of blocks and to indexed values. */
-export interface ContractEventsOptions
-  extends WatchOptions, Pick<WatchedLogs, 'from' | 'to' | 'after'> {
-  /** Filters for indexed values, in order: a topic of 32 bytes as `0x` text, several, or `null` for any. */
-  readonly topics?: readonly (string | readonly string[] | null)[]
-}
-
-/** Narrows events by the names of their indexed values. */
-export interface EventArgumentsOption<TAbi extends AnyAbi, TName extends string> {
-  readonly args?: EventFilter<TAbi, TName>
-}
-
-/** Narrows a search for past events. */
-export interface PastEventsOptions<TAbi extends AnyAbi, TName extends string>
-  extends EventArgumentsOption<TAbi, TName>, Pick<ContractEventsOptions, 'topics' | 'after'> {
-  /** First block. @default 0 */
-  readonly from?: number
-  /** Last block. @default the latest */
-  readonly to?: number
 }
 
 /** The same as {@link ContractInit}. Without an account, calls come from the zero address, and nothing can be sent. */
@@ -128,6 +61,8 @@ export interface ReadingContractInit<TAbi extends AnyAbi = Abi> extends Omit<
   readonly account?: SigningAccount | undefined
 }
 
+type DeployArguments<TAbi extends AnyAbi> = ArgumentsAnd<ConstructorArguments<TAbi>, DeployOptions>
+
 /** A deployed contract. With an ABI declared `as const`, the compiler checks names, arguments and results. */
 export class Contract<const TAbi extends AnyAbi = Abi> {
   /** 40 digits without `0x`. Answers contain the form of {@link address0x}. */
@@ -135,12 +70,15 @@ export class Contract<const TAbi extends AnyAbi = Abi> {
   readonly #init: ReadingContractInit<TAbi>
   /** Without an account both are tried, because the methods that decode cannot wait for the node. */
   readonly #suites: readonly CryptoSuite[]
+  #decoder: EventDecoder | undefined
   /** Only `at` sets it, on a contract that it does not hand out. */
   #block: number | undefined
 
+  /** Throws `PROTOCOL_INVALID_ABI` for an address in mixed case with a wrong checksum. */
   constructor(address: Address, init: ReadingContractInit<TAbi>)
   constructor(address: Address, init: ContractInit<TAbi>)
   constructor(address: Address, init: ReadingContractInit<TAbi>) {
+    assertChecksum(address)
     this.address = bareHex(address)
     this.#init = init
     this.#suites = init.account === undefined ? [standardSuite, guomiSuite] : [init.account.suite]
@@ -158,8 +96,7 @@ export class Contract<const TAbi extends AnyAbi = Abi> {
   static deploy<const TAbi extends AnyAbi>(
     init: Omit<ContractInit, 'abi'>,
     artifact: Artifact<TAbi>,
-    args?: ConstructorArguments<TAbi>,
-    options?: DeployOptions,
+    ...rest: DeployArguments<TAbi>
   ): Promise<Contract<TAbi>>
   /**
    * Deploys byte code, as bytes or hex text, with the arguments of the constructor. Throws `SDK_TIME_UNIT` and the errors
@@ -168,32 +105,30 @@ export class Contract<const TAbi extends AnyAbi = Abi> {
   static deploy<const TAbi extends AnyAbi>(
     init: ContractInit<TAbi>,
     code: Uint8Array | string,
-    args?: ConstructorArguments<TAbi>,
-    options?: DeployOptions,
+    ...rest: DeployArguments<TAbi>
   ): Promise<Contract<TAbi>>
-  static async deploy(
-    init: Omit<ContractInit, 'abi'> & { readonly abi?: AnyAbi },
-    given: Artifact<AnyAbi> | Uint8Array | string,
-    args?: unknown,
-    { publish, countsMilliseconds }: DeployOptions = {},
-  ): Promise<Contract<AnyAbi>> {
-    const { client, account } = init
-    if (account === undefined) throw new NoAccountError('deploy')
-    const isArtifact = typeof given === 'object' && given !== null && 'abi' in given
-    const abi = init.abi ?? (isArtifact ? given.abi : [])
-    const found = isArtifact ? deployableCode(given, account.suite) : given
-    const code = typeof found === 'string' ? fromHex(found) : bytesArgument(found, 'code')
-    const constructor = itemsOf(abi).find(({ type }) => type === 'constructor')
-    const data = concatBytes(
-      code,
-      encodeArguments(constructor ?? { type: 'constructor' }, listOf(args)),
-    )
-    const timed = isArtifact ? { ...given, name: given.contractName, code } : { code }
-    const contract = { ...timed, ...(countsMilliseconds === true && { countsMilliseconds }) }
-    await assertTimeUnitsFit(client, contract)
-    const extraData = publish ? publishedData(publish, abi) : timeMarkOf(contract)
-    const receipt = await client.send(account, { data, extraData }, abi)
+  static async deploy(...deployment: Deployment): Promise<Contract<AnyAbi>> {
+    const [{ client, account }] = deployment
+    const { abi, transaction } = await prepareDeployment(...deployment)
+    const receipt = await client.send(account, transaction, abi)
     return new Contract(receipt.contractAddress, { client, account, abi })
+  }
+
+  /** Signs the transaction of {@link deploy} for an artifact, after the same checks, and sends nothing. */
+  static signDeployment<const TAbi extends AnyAbi>(
+    init: Omit<ContractInit, 'abi'>,
+    artifact: Artifact<TAbi>,
+    ...rest: DeployArguments<TAbi>
+  ): Promise<Transaction>
+  /** The same for byte code. */
+  static signDeployment<const TAbi extends AnyAbi>(
+    init: ContractInit<TAbi>,
+    code: Uint8Array | string,
+    ...rest: DeployArguments<TAbi>
+  ): Promise<Transaction>
+  static async signDeployment(...deployment: Deployment): Promise<Transaction> {
+    const [{ client, account }] = deployment
+    return client.sign(account, (await prepareDeployment(...deployment)).transaction)
   }
 
   /** The same contract for another account. */
@@ -215,7 +150,7 @@ export class Contract<const TAbi extends AnyAbi = Abi> {
     ...args: FunctionArguments<TAbi, TName>
   ): Promise<Uint8Array> {
     const { client, abi } = this.#init
-    return prepareCall(abi, name, listOf(args)).dataFor(await client.suite())
+    return prepareCall(abi, name, args).dataFor(await client.suite())
   }
 
   /** Signs the transaction of {@link send}, and sends nothing. Store its `raw`, and pass that to `client.resend`. */
@@ -223,30 +158,37 @@ export class Contract<const TAbi extends AnyAbi = Abi> {
     name: TName,
     ...args: FunctionArguments<TAbi, TName>
   ): Promise<Transaction> {
-    const account = this.#accountFor(name)
-    const { data } = this.#encode(name, listOf(args), account.suite)
-    return this.#init.client.sign(account, { to: this.address, data })
+    const { account, transaction } = this.#prepare(name, args)
+    return this.#init.client.sign(account, transaction)
   }
 
   /**
    * Sends a transaction and waits for its receipt. Throws the errors of `Client.send`, with the decoded error of the
-   * contract.
+   * contract. Once the transaction has succeeded, it throws nothing.
    */
-  async send<TName extends FunctionName<TAbi>>(
+  async send<
+    TName extends FunctionName<TAbi>,
+    const TArgs extends FunctionArguments<TAbi, TName> = FunctionArguments<TAbi, TName>,
+  >(
     name: TName,
-    ...args: FunctionArguments<TAbi, TName>
+    ...args: GivenArguments<TAbi, TName, TArgs>
+  ): Promise<ContractResult<TAbi, TName, TArgs>> {
+    const { client, abi } = this.#init
+    const { account, transaction, forms } = this.#prepare(name, args)
+    return typed(this.#outcome(forms, await client.send(account, transaction, abi)))
+  }
+
+  /** What {@link send} returns or throws, for the receipt of a transaction that was sent in another way. */
+  async resultOf<TName extends FunctionName<TAbi>>(
+    name: TName,
+    receipt: TransactionReceipt,
   ): Promise<ContractResult<TAbi, TName>> {
     const { client, abi } = this.#init
-    const account = this.#accountFor(name)
-    const { item, data } = this.#encode(name, listOf(args), account.suite)
-    const receipt = await client.send(account, { to: this.address, data }, abi)
-    return {
-      receipt,
-      values: resultsOf<FunctionResults<TAbi, TName>>(this.#results(item, receipt.output)),
-      events: receipt.logs.flatMap(
-        (log) => this.#decode<EventName<TAbi>>(log, fitsAnyContract) ?? [],
-      ),
-    }
+    const forms = functionCalledBy(abi, name, receipt, {
+      to: this.address,
+      suite: await client.suite(),
+    })
+    return typed(this.#outcome(forms, await client.requireSuccess(receipt, abi)))
   }
 
   /** The same as {@link send}, but returns the receipt of a failure too. */
@@ -254,196 +196,132 @@ export class Contract<const TAbi extends AnyAbi = Abi> {
     name: TName,
     ...args: FunctionArguments<TAbi, TName>
   ): Promise<TransactionReceipt> {
-    const account = this.#accountFor(name)
-    const { data } = this.#encode(name, listOf(args), account.suite)
-    return this.#init.client.transact(account, { to: this.address, data })
+    const { account, transaction } = this.#prepare(name, args)
+    return this.#init.client.transact(account, transaction)
   }
 
   /**
-   * Calls a function without a transaction. Returns its results as a list. Throws `SDK_CALL_FAILED`. 2.x has no proofs of
-   * the state, so the results are not verified.
+   * Calls any function without a transaction, and discards its writes. Returns its results as a list, in which structs are
+   * lists too. Throws `SDK_CALL_FAILED`. 2.x has no proofs of the state, so the results are not verified.
    */
-  async call<TName extends FunctionName<TAbi>>(
+  async call<
+    TName extends FunctionName<TAbi>,
+    const TArgs extends FunctionArguments<TAbi, TName> = FunctionArguments<TAbi, TName>,
+  >(
     name: TName,
-    ...args: FunctionArguments<TAbi, TName>
-  ): Promise<FunctionResults<TAbi, TName>> {
-    return resultsOf<FunctionResults<TAbi, TName>>(await this.#call(name, listOf(args)))
+    ...args: GivenArguments<TAbi, TName, TArgs>
+  ): Promise<FunctionResults<TAbi, TName, TArgs>> {
+    return typed((await this.#call(name, args)).values)
   }
 
-  /** The same as {@link call}, but a single result is not in a list, and the types of structs have their names. */
-  async read<TName extends FunctionName<TAbi>>(
+  /**
+   * The same as {@link call} for a function that does not write. A single result is not in a list. Structs, and several
+   * results, are plain objects if all their values have names.
+   */
+  async read<
+    TName extends FunctionName<ViewsOf<TAbi>>,
+    const TArgs extends FunctionArguments<ViewsOf<TAbi>, TName> = FunctionArguments<
+      ViewsOf<TAbi>,
+      TName
+    >,
+  >(
     name: TName,
-    ...args: FunctionArguments<TAbi, TName>
-  ): Promise<FunctionResult<TAbi, TName>> {
-    const values = await this.#call(name, listOf(args))
-    return resultsOf<FunctionResult<TAbi, TName>>(values.length > 1 ? values : values[0])
+    ...args: GivenArguments<ViewsOf<TAbi>, TName, TArgs>
+  ): Promise<FunctionResult<ViewsOf<TAbi>, TName, TArgs>> {
+    return typed((await this.#call(name, args)).result)
   }
 
   /** Decodes the input of a transaction to this contract; `undefined` for an unknown function. */
-  decodeInput(input: Uint8Array): DecodedInput | undefined {
+  decodeInput(input: Uint8Array): DecodedInput<TAbi> | undefined {
     return this.#withSuite((suite) => decodeInput(this.#init.abi, input, suite))
   }
 
   /** Decodes the error in the output of a receipt; `undefined` when there is none. */
-  decodeError(output: Uint8Array): ContractError | undefined {
+  decodeError(output: Uint8Array): ContractError<TAbi> | undefined {
     return this.#withSuite((suite) => decodeContractError(this.#init.abi, output, suite))
   }
 
-  /** Decodes the events of the ABI in a list of logs. Those of other contracts have `emitter`, and are only right if they have this ABI too. */
-  decodeEvents(logs: readonly ReceiptLog[]): ContractEvent<TAbi, EventName<TAbi>>[] {
-    return logs.flatMap((log) => this.#decode<EventName<TAbi>>(log) ?? [])
+  /** The error of the contract in anything that was caught; `undefined` if that is no revert with an error of this ABI. */
+  errorOf(error: unknown): ContractError<TAbi> | undefined {
+    if (isBcosError<TransactionFailedError>(error, 'SDK_TRANSACTION_FAILED'))
+      return this.decodeError(error.receipt.output)
+    const output = isBcosError<CallFailedError>(error, 'SDK_CALL_FAILED') && error.output
+    return output ? this.decodeError(output) : undefined
   }
 
-  /** The same, narrowed by the names of indexed values: `{ args: { to: account.address } }`. */
-  events<TName extends EventName<TAbi>>(
-    name: TName,
-    listener: (event: ResumableEvent<TAbi, TName>) => void | Promise<void>,
-    options: ContractEventsOptions & EventArgumentsOption<TAbi, TName>,
-  ): Subscription
-  /** Reports every event of one type of this contract once, in order. Waits for the promise of a listener. */
-  events<TName extends EventName<TAbi>>(
-    name: TName,
-    listener: (event: ResumableEvent<TAbi, TName>) => void | Promise<void>,
-    options?: ContractEventsOptions,
-  ): Subscription
-  events<TName extends EventName<TAbi>>(
-    name: TName,
+  /**
+   * Decodes the events of the ABI in a list of logs. Those of other contracts have `emitter`, and are only right if they have
+   * this ABI too. Throws `SDK_UNDECODED_LOG` for a log of this contract that does not fit its event. `onUndecoded` gets that
+   * error instead, and also one for each log of this contract whose event the ABI lacks.
+   */
+  decodeEvents(
+    logs: readonly ReceiptLog[],
+    { onUndecoded }: { readonly onUndecoded?: (error: UndecodedLogError) => void } = {},
+  ): ContractEvent<TAbi>[] {
+    const { events, undecoded } = this.#source().decoder.readAll(logs, this.address, false)
+    for (const error of undecoded) {
+      if (onUndecoded !== undefined) onUndecoded(error)
+      else if (error.details.reason !== 'unknown') throw error
+    }
+    return typed(events)
+  }
+
+  /**
+   * Reports every event of this contract with one of these names once, in order. Waits for the promise of a listener. Without
+   * `from` and `after`, it begins with the events of the latest block. A log that the ABI cannot decode ends it with
+   * `SDK_UNDECODED_LOG`.
+   */
+  events<TName extends EventChoice<TAbi>>(
+    names: TName | readonly TName[],
     listener: (event: ResumableEvent<TAbi, TName>) => void | Promise<void>,
     options: ContractEventsOptions & EventArgumentsOption<TAbi, TName> = {},
   ): Subscription {
-    const { abi, client } = this.#init
-    const { from, to, after, onError } = options
-    return client.watchEvents(
-      {
-        addresses: [this.address],
-        topics: topicsOf(eventNamed(abi, name), options, this.#suites),
-        ...(from !== undefined && { from }),
-        ...(to !== undefined && { to }),
-        after,
-      },
-      async (logs) => {
-        for (const log of logs) {
-          const event = this.#decode<TName>(log)
-          if (event !== undefined) await listener({ ...event, log, position: positionOf(log) })
-        }
-      },
-      { isOneByOne: true, ...(onError !== undefined && { onError }) },
-    )
+    return watchContract(this.#source(), names, typed(listener), typed(options))
   }
 
-  /** The events of one type in existing blocks, in order. Over HTTP it reads the receipts of each block in the range. */
-  async pastEvents<TName extends EventName<TAbi>>(
-    name: TName,
+  /** The events with these names in existing blocks, in order. Throws `SDK_UNDECODED_LOG`, and `SDK_EVENT_REFUSED` if the node lacks block `to`. */
+  async pastEvents<TName extends EventChoice<TAbi>>(
+    names: TName | readonly TName[],
     options: PastEventsOptions<TAbi, TName> = {},
   ): Promise<ResumableEvent<TAbi, TName>[]> {
-    const { client } = this.#init
-    const { from = 0 } = options
-    const to = Math.min(options.to ?? Infinity, await client.getBlockNumber())
-    const found: ResumableEvent<TAbi, TName>[] = []
-    if (from > to && options.after === undefined) return found
-    let failure: Error | undefined
-    const onError = (error: Error): void => {
-      failure ??= error
-      search.stop()
-    }
-    const search = this.events(name, (one) => void found.push(one), {
-      ...options,
-      from,
-      to,
-      onError,
-    })
-    await search.ended
-    if (failure !== undefined) throw failure
-    // A closed client ends the search early, and refuses this request.
-    await client.getBlockNumber()
-    return found
+    return typed(await searchContract(this.#source(), names, typed(options)))
   }
 
-  #accountFor(name: string): SigningAccount {
-    const { account } = this.#init
+  #source(): EventSource {
+    const { client, abi } = this.#init
+    this.#decoder ??= new EventDecoder(abi, this.#suites)
+    return { client, address: this.address, decoder: this.#decoder, suites: this.#suites }
+  }
+
+  #prepare(name: string, args: unknown) {
+    const { account, abi } = this.#init
     if (account === undefined) throw new NoAccountError(name)
-    return account
+    const { forms, dataFor } = prepareCall(abi, name, args)
+    return { account, forms, transaction: { to: this.address, data: dataFor(account.suite) } }
   }
 
-  async #call(name: string, args: readonly AbiArgument[]): Promise<readonly DecodedAbiValue[]> {
+  #outcome(forms: readonly AbiItem[], receipt: TransactionReceipt): ContractResult {
+    const logs = this.#source().decoder.readAll(receipt.logs, this.address, true)
+    return withResults({ receipt, ...logs }, () => resultsOf(forms, receipt.output, this.address))
+  }
+
+  async #call(name: string, args: unknown): Promise<Results> {
     const { client, account, abi } = this.#init
-    const { item, dataFor } = prepareCall(abi, name, args)
+    const { forms, dataFor } = prepareCall(abi, name, args)
     const data = dataFor(account?.suite ?? (await client.suite()))
     const [from, to, block] = [account?.address ?? ZERO_ADDRESS, this.address, this.#block]
     const output = await (block === undefined
       ? client.read(from, to, data, abi)
       : readAtBlock(client, { from, to, data, block }, abi))
-    return this.#results(item, output)
-  }
-
-  #encode(name: string, args: readonly AbiArgument[], suite: CryptoSuite) {
-    const { item, dataFor } = prepareCall(this.#init.abi, name, args)
-    return { item, data: dataFor(suite) }
-  }
-
-  #results(item: AbiItem, output: Uint8Array): readonly DecodedAbiValue[] {
-    try {
-      return withNames(item.outputs ?? [], decodeResult(item, output))
-    } catch (error) {
-      if (!isBcosError(error, 'PROTOCOL_INVALID_ABI')) throw error
-      const doubt = `is the contract of this ABI at 0x${this.address}?`
-      error.message = `the result of ${signatureOf(item)}: ${error.message}; ${doubt}`
-      throw error
-    }
+    return resultsOf(forms, output, to)
   }
 
   #withSuite<T>(decode: (suite: CryptoSuite) => T | undefined): T | undefined {
     return this.#suites.reduce<T | undefined>((found, suite) => found ?? decode(suite), undefined)
   }
-
-  /** `accepts` chooses the declarations that may read the log of another contract. */
-  #decode<TName extends string>(
-    log: ReceiptLog,
-    accepts: (item: AbiItem) => boolean = () => true,
-  ): ContractEvent<TAbi, TName> | undefined {
-    const item = this.#withSuite((suite) => eventItemOf(itemsOf(this.#init.abi), log, suite))
-    // Programs in JavaScript may pass logs without an address.
-    const isOwn = bareHex(log.address ?? this.address) === this.address
-    const event = item && (isOwn || accepts(item)) ? eventIfFitting(item, log) : undefined
-    if (event === undefined) return undefined
-    const args = Object.fromEntries(
-      event.values.map(({ name, value }, index) => [name || String(index), value]),
-    )
-    const emitter = !isOwn && { emitter: log.address }
-    return eventOf<ContractEvent<TAbi, TName>>({ name: event.name, args, ...emitter })
-  }
 }
 
-/** Any contract of a transaction can emit an event with a known topic and other data. */
-function eventIfFitting(item: AbiItem, log: ReceiptLog): DecodedEvent | undefined {
-  try {
-    const event = decodeEventAs(item, log)
-    item.inputs?.forEach((input, at) => nameStructs(input, event.values[at]?.value))
-    return event
-  } catch (error) {
-    if (isBcosError(error, 'PROTOCOL_INVALID_ABI')) return undefined
-    throw error
-  }
-}
-
-function deployableCode(artifact: Artifact<AnyAbi>, { name }: CryptoSuite): Uint8Array {
-  const code = artifactCode(artifact, { suite: name })
-  if (code.length > 0) return code
-  const reason = 'it has functions without a body and cannot be deployed'
-  throw new InvalidArtifactError(artifact.contractName ?? 'the artifact', reason)
-}
-
-function listOf(args: unknown): readonly AbiArgument[] {
-  // oxlint-disable-next-line typescript/no-unsafe-type-assertion -- arguments of any ABI are a list of arguments
-  return (args ?? []) as readonly AbiArgument[]
-}
-
-function resultsOf<T>(values: unknown): T {
+function typed<T>(value: unknown): T {
   // oxlint-disable-next-line typescript/no-unsafe-type-assertion -- the codec gives what the ABI says
-  return values as T
-}
-
-function eventOf<T>(event: unknown): T {
-  // oxlint-disable-next-line typescript/no-unsafe-type-assertion -- the codec gives what the ABI says
-  return event as T
+  return value as T
 }

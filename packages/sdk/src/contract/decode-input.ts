@@ -2,18 +2,20 @@ import { equalBytes } from '@bcos-ts/common'
 import { bytesArgument } from '@bcos-ts/common/internal'
 import type { CryptoSuite } from '@bcos-ts/protocol'
 import { decodeAbi, type DecodedAbiValue, selectorOf, signatureOf } from '@bcos-ts/protocol/abi'
-import { type AnyAbi, itemsOf } from '@bcos-ts/protocol/internal/abi'
+import {
+  type Abi,
+  type AnyAbi,
+  type CallOf,
+  itemsOf,
+  namedArguments,
+} from '@bcos-ts/protocol/internal/abi'
 
-/** The decoded input of a transaction. */
-export interface DecodedInput {
-  /** Name of the function. */
-  readonly name: string
+/** The decoded input of a transaction. A test of `name` narrows `args`, which has the values by name, and those without a name by position. */
+export type DecodedInput<TAbi extends AnyAbi = Abi> = CallOf<TAbi> & {
   /** `transfer(address,uint256)`. */
   readonly signature: string
-  /** In the order of the function. */
+  /** In the order of the function. Structs are lists. */
   readonly values: readonly DecodedAbiValue[]
-  /** By name. Values without a name are stored by position. */
-  readonly args: Readonly<Record<string, DecodedAbiValue>>
 }
 
 const SELECTOR_BYTES = 4
@@ -22,6 +24,11 @@ const SELECTOR_BYTES = 4
  * Decodes the input of a transaction. Returns `undefined` when the ABI has no function with its selector. Throws
  * `PROTOCOL_INVALID_ABI` for incomplete arguments.
  */
+export function decodeInput<const TAbi extends AnyAbi>(
+  abi: TAbi,
+  input: Uint8Array,
+  suite: CryptoSuite,
+): DecodedInput<TAbi> | undefined
 export function decodeInput(
   abi: AnyAbi,
   input: Uint8Array,
@@ -35,6 +42,5 @@ export function decodeInput(
   if (item === undefined) return undefined
   const { name = '', inputs = [] } = item
   const values = decodeAbi(inputs, input.subarray(SELECTOR_BYTES))
-  const args = values.map((value, index) => [inputs[index]?.name || String(index), value] as const)
-  return { name, signature: signatureOf(item), values, args: Object.fromEntries(args) }
+  return { name, signature: signatureOf(item), values, args: namedArguments(inputs, values) }
 }

@@ -1,14 +1,17 @@
 import { concatBytes } from '@bcos-ts/common'
-import type { CryptoSuite } from '@bcos-ts/protocol'
 import { type AbiItem, selectorOf, signatureOf } from '@bcos-ts/protocol/abi'
+import { type CryptoSuite, InvalidAbiError } from '@bcos-ts/protocol/internal'
 import {
   type AbiArgument,
   type AnyAbi,
   encodeArguments,
   type FunctionArguments,
   type FunctionName,
+  takes,
+  toAbiValues,
 } from '@bcos-ts/protocol/internal/abi'
-import { functionNamed } from './find-item.ts'
+import { assertChecksums } from './checksum.ts'
+import { functionFor } from './find-item.ts'
 
 /**
  * The input of a call, for a contract that needs no address yet. The selector depends on the suite of the chain. Throws
@@ -30,15 +33,32 @@ export function encodeInput(
 }
 
 export interface PreparedCall {
-  readonly item: AbiItem
+  /** The declarations of the function. They have one signature. */
+  readonly forms: readonly AbiItem[]
   readonly dataFor: (suite: CryptoSuite) => Uint8Array
 }
 
 /** Encodes the arguments at once, because the caller may change them while the client asks for the suite. */
-export function prepareCall(abi: AnyAbi, name: string, args: readonly AbiArgument[]): PreparedCall {
-  const item = functionNamed(abi, name, args.length)
-  const encoded = encodeArguments(item, args)
+export function prepareCall(abi: AnyAbi, name: string, given: unknown): PreparedCall {
+  const args = argumentList(given)
+  const forms = functionFor(abi, name, args)
+  // A later version may have renamed the fields of a struct.
+  const item = (forms.length > 1 && forms.findLast((one) => takes(one, args))) || forms.at(-1)!
+  const encoded = checkedArguments(item, args)
   const dataFor = (suite: CryptoSuite): Uint8Array =>
     concatBytes(selectorOf(signatureOf(item), suite), encoded)
-  return { item, dataFor }
+  return { forms, dataFor }
+}
+
+/** Encodes arguments, and checks the checksums of their addresses. */
+export function checkedArguments(item: AbiItem, args: readonly AbiArgument[]): Uint8Array {
+  const encoded = encodeArguments(item, args)
+  const { inputs = [] } = item
+  assertChecksums(inputs, toAbiValues(inputs, args))
+  return encoded
+}
+
+export function argumentList(args: unknown = []): readonly AbiArgument[] {
+  if (!Array.isArray(args)) throw new InvalidAbiError('arguments', 'expected a list')
+  return args
 }

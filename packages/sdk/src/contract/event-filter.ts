@@ -1,56 +1,114 @@
-import { fromHex, to0x, utf8 } from '@bcos-ts/common'
-import { bytesArgument } from '@bcos-ts/common/internal'
-import { type AbiItem, type AbiParameter, signatureOf } from '@bcos-ts/protocol/abi'
-import { type CryptoSuite, InvalidAbiError } from '@bcos-ts/protocol/internal'
-import { type AbiArgument, encodeArguments } from '@bcos-ts/protocol/internal/abi'
-
-type Topic = string | readonly string[] | null
-
-/** Filters for indexed values, by position or by name. */
-interface Conditions {
-  readonly topics?: readonly Topic[] | undefined
-  readonly args?: object | undefined
-}
-
 /**
- * The topics of an event's filter. Hashes are alternatives for each of the suites. Throws `PROTOCOL_INVALID_ABI` for a
- * condition that no log could meet.
+ * Selects events by name and by value. The client compares the values itself: a filter of topics would hide the logs of a
+ * version of the contract that indexes other values.
+ * @module
  */
-export function topicsOf(
-  event: AbiItem,
-  { topics = [], args = {} }: Conditions,
-  suites: readonly CryptoSuite[],
-): readonly Topic[] {
-  const hashes = (bytes: Uint8Array): string[] => suites.map((suite) => to0x(suite.hash(bytes)))
-  const indexed = (event.inputs ?? []).filter((input) => input.indexed === true)
-  const all = [...topics]
-  for (const [name, wanted] of Object.entries<AbiArgument | null | undefined>({ ...args })) {
-    if (wanted === undefined || wanted === null) continue
-    const position = indexed.findIndex((input) => input.name === name)
-    const input = indexed[position]
-    if (input === undefined) {
-      const known = indexed.map((one) => one.name).join(', ') || 'none'
-      const reason = `${name} is no indexed argument of ${signatureOf(event)}; there are ${known}`
-      throw new InvalidAbiError('event', reason)
-    }
-    const values: readonly AbiArgument[] = Array.isArray(wanted) ? wanted : [wanted]
-    if (values.length === 0) throw new InvalidAbiError('event', `the list for ${name} is empty`)
-    all[position] = values.flatMap((value) => topicsOfValue({ event, input, value }, hashes))
-  }
-  const first = hashes(utf8(signatureOf(event)))
-  return [first.length === 1 ? first[0]! : first, ...Array.from(all, (one) => one ?? null)]
+import { concatBytes, fromHex, toHex, utf8 } from '@bcos-ts/common'
+import { type AbiItem, decodeAbi, signatureOf } from '@bcos-ts/protocol/abi'
+import { type CryptoSuite, InvalidAbiError } from '@bcos-ts/protocol/internal'
+import type { AbiArgument, LogReading } from '@bcos-ts/protocol/internal/abi'
+import { UnknownFunctionError } from '../errors.ts'
+import type { ReceiptLog } from '../receipt.ts'
+import { checkedArguments } from './encode-input.ts'
+import { hashesOf } from './event-decoder.ts'
+import { isCalled, signaturesOf } from './find-item.ts'
+
+const ALL = '*'
+
+/** What one argument of one declaration may be. */
+interface Condition {
+  readonly name: string
+  /** As the decoder gives them. */
+  readonly values: ReadonlySet<unknown>
+  /** The digits of the words of these values. A text and bytes have none, because their form depends on `indexed`. */
+  readonly words: readonly string[] | undefined
 }
 
-function topicsOfValue(
-  { event, input, value }: { event: AbiItem; input: AbiParameter; value: AbiArgument },
-  hashes: (bytes: Uint8Array) => string[],
-): string[] {
-  const { type, name } = input
-  if (type.endsWith(']') || type === 'tuple') {
-    throw new InvalidAbiError(type, `a log has only the hash of ${name}; pass that in topics`)
+export class EventSelection {
+  /** The first topics of the chosen events. Empty for all logs. */
+  readonly topics: readonly string[]
+  /** A wanted log contains one of these words, whichever values its contract has indexed. */
+  readonly words: readonly string[] | undefined
+  readonly #conditions: ReadonlyMap<AbiItem, readonly Condition[]>
+
+  /** Throws `SDK_UNKNOWN_FUNCTION`, and `PROTOCOL_INVALID_ABI` for a choice that would lose events or find none. */
+  constructor(
+    events: readonly AbiItem[],
+    choice: string | readonly string[],
+    args: object | undefined,
+    suites: readonly CryptoSuite[],
+  ) {
+    const names = [choice].flat()
+    if (names.length === 0) throw new InvalidAbiError('event', 'the list of events is empty')
+    const isAll = names.includes(ALL)
+    const named = names.flatMap((name) => (name === ALL ? [] : eventsNamed(events, name)))
+    const forms = isAll ? events.filter(({ anonymous }) => anonymous !== true) : named
+    this.topics = isAll ? [] : signaturesOf(forms).flatMap((one) => hashesOf(utf8(one), suites))
+    const wanted = Object.entries<AbiArgument | null | undefined>({ ...args })
+    const conditionsOf = (event: AbiItem): Condition[] =>
+      wanted.flatMap(([name, value]) =>
+        value === undefined || value === null ? [] : conditionOf(event, name, value, suites),
+      )
+    this.#conditions = new Map(forms.map((event) => [event, conditionsOf(event)]))
+    const lists = [...this.#conditions.values()].map((all) => all.find((one) => one.words)?.words)
+    const hasWords = lists.length > 0 && lists.every((list) => list !== undefined)
+    this.words = hasWords ? [...new Set(lists.flat())] : undefined
   }
-  const encoded = encodeArguments({ ...event, inputs: [input] }, [value])
-  if (type !== 'string' && type !== 'bytes') return [to0x(encoded)]
-  if (typeof value !== 'string') return hashes(bytesArgument(value, name))
-  return hashes(type === 'string' ? utf8(value) : fromHex(value))
+
+  accepts({ item, args }: LogReading): boolean {
+    return this.#conditions.get(item)?.every(({ name, values }) => values.has(args[name])) ?? false
+  }
+
+  /** Whether a log could be wanted, for all that can be said without its declaration. */
+  mayAccept({ topics, data }: ReceiptLog): boolean {
+    if (this.words === undefined) return true
+    const digits = toHex(concatBytes(...topics, data))
+    return this.words.some((word) => digits.includes(word))
+  }
 }
+
+function eventsNamed(events: readonly AbiItem[], name: string): readonly AbiItem[] {
+  const found = events.filter((item) => isCalled(item, name))
+  if (found.length === 0) throw new UnknownFunctionError(name, signaturesOf(events), 'event')
+  if (found.some(({ anonymous }) => anonymous === true)) {
+    const reason = `${name} is anonymous, so no topic identifies its logs; read them with client.watchEvents`
+    throw new InvalidAbiError('event', reason)
+  }
+  return found
+}
+
+function conditionOf(
+  event: AbiItem,
+  name: string,
+  wanted: AbiArgument,
+  suites: readonly CryptoSuite[],
+): Condition {
+  const input = event.inputs?.find((one) => one.name === name)
+  if (input === undefined) {
+    const reason = `${signatureOf(event)} has no argument ${name}; choose only events that have it, or filter in the listener`
+    throw new InvalidAbiError('event', reason)
+  }
+  const { type } = input
+  if (type.endsWith(']') || type === 'tuple') {
+    const reason = `${name} cannot be compared; filter in the listener, or pass the hash of an indexed value in topics`
+    throw new InvalidAbiError(type, reason)
+  }
+  const given: readonly AbiArgument[] = Array.isArray(wanted) ? wanted : [wanted]
+  if (given.length === 0) throw new InvalidAbiError('event', `the list for ${name} is empty`)
+  const encoded = given.map((value) => checkedArguments({ ...event, inputs: [input] }, [value]))
+  const isWord = type !== 'string' && type !== 'bytes'
+  const values = encoded.flatMap((bytes) =>
+    !isWord && input.indexed === true
+      ? hashesOf(contentOf(bytes), suites)
+      : decodeAbi([input], bytes),
+  )
+  return {
+    name,
+    values: new Set(values),
+    words: isWord ? encoded.map((one) => toHex(one)) : undefined,
+  }
+}
+
+/** The bytes of an encoded text, of which a topic has the hash. */
+const contentOf = (encoded: Uint8Array): Uint8Array =>
+  fromHex(String(decodeAbi(['bytes'], encoded)[0]))

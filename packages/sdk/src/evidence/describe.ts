@@ -161,6 +161,7 @@ function callText(name: string, values: readonly (readonly [string, unknown])[])
 /** Text has quotes, so that it cannot look like further arguments. */
 function valueText(value: unknown): string {
   if (Array.isArray(value)) return `[${value.map(valueText).join(', ')}]`
+  if (typeof value === 'object' && value !== null) return valueText(Object.values(value))
   return typeof value === 'string' && !/^0x[0-9a-f]*$/i.test(value)
     ? JSON.stringify(value)
     : String(value)

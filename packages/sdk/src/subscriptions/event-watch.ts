@@ -1,18 +1,12 @@
 import { isBcosError, sleep } from '@bcos-ts/common/internal'
 import { EventCode } from '@bcos-ts/protocol/internal/channel'
-import { EventRefusedError } from '../errors.ts'
+import { EventRefusedError, type RpcError } from '../errors.ts'
 import { readList } from '../json/read.ts'
 import type { PushTransport } from '../transport.ts'
 import { BlockWatch, type WatchParts } from './block-watch.ts'
 import { hasReached, Trail } from './continuity.ts'
-import {
-  type EventLog,
-  type LogPattern,
-  logsOf,
-  patternOf,
-  readEventLog,
-  type WatchedLogs,
-} from './log-filter.ts'
+import type { SearchedBlock, SearchedLogs } from './index-search.ts'
+import { type EventLog, type LogPattern, logsOf, patternOf, readEventLog } from './log-filter.ts'
 import { isBehind, type EventPosition, eventPositionOf } from './position.ts'
 import type { SharedReads } from './shared-reads.ts'
 import { type Subscription, SubscriptionEnd, type WatchOptions } from './subscription.ts'
@@ -30,7 +24,7 @@ export interface EventWatchOptions extends WatchOptions {
 export type LogsListener = (logs: readonly EventLog[]) => void | Promise<void>
 
 export interface EventWatchParts extends WatchParts {
-  readonly logs: WatchedLogs
+  readonly logs: SearchedLogs
   readonly onLogs: LogsListener
 }
 
@@ -42,10 +36,15 @@ const BEYOND_LIMITS: ReadonlySet<number> = new Set([
 ])
 /** With more logs that wait for the listener, the search of the node pauses. */
 const WAITING_MAX = 10_000
+/** With fewer blocks behind the first one, reading them is faster than a search of the index. */
+const INDEX_BLOCKS_MIN = 3
+/** The codes of a node that does not know the index, and of a group without one. */
+const NO_INDEX: ReadonlySet<number> = new Set([-32_601, -100_010])
 
 /**
- * Reports every log once, in order. Nodes that can push search for the logs. Otherwise the receipts of every block are
- * read. The position of the last reported log is kept, so that a search can start again with the last block.
+ * Reports every log once, in order. Old blocks are searched in the index of the node, if it has one. For the rest, nodes that
+ * can push search for the logs. Otherwise the receipts of every block are read.
+ * The position of the last reported log is kept, so that a search can start again with the last block.
  */
 export class EventWatch implements Subscription {
   readonly #parts: EventWatchParts
@@ -81,6 +80,8 @@ export class EventWatch implements Subscription {
   #checked(): LogPattern | undefined {
     const { from, to, after } = this.#parts.logs
     try {
+      if (typeof from === 'string' && from !== 'latest' && from !== 'next')
+        throw new EventRefusedError(EventCode.invalidRange, '`from` is a number, latest or next')
       if (after !== undefined) this.#place = eventPositionOf(after)
       else if (typeof from === 'number' && to !== undefined && to < from) throw emptyRange(from, to)
       return patternOf(this.#parts.logs)
@@ -97,7 +98,7 @@ export class EventWatch implements Subscription {
     try {
       if (logs.after === undefined) {
         const { from } = logs
-        this.#place = typeof from === 'number' ? before(from) : await beforeLatest(reads)
+        this.#place = typeof from === 'number' ? before(from) : await placeNow(reads, from)
       }
     } catch (error) {
       this.#retry(error, () => this.#start())
@@ -129,9 +130,41 @@ export class EventWatch implements Subscription {
     }
   }
 
+  /**
+   * Delivers what the index has from block `next` on. Returns the last block that is complete, if there is one. After any
+   * failure the other ways of reading go on, and report their own errors.
+   */
+  async #catchUp(next: number, height?: number): Promise<SearchedBlock | undefined> {
+    const { logs, reads } = this.#parts
+    const { to = Infinity } = logs
+    let done: SearchedBlock | undefined
+    if (!reads.usesIndex || this.#end.isOver || to - next < INDEX_BLOCKS_MIN) return done
+    try {
+      const last = Math.min(to, height ?? (await reads.height()))
+      if (last - next < INDEX_BLOCKS_MIN) return done
+      const { IndexSearch } = await import('./index-search.ts')
+      const search = new IndexSearch(this.#parts, this.#pattern!, logs.words)
+      for await (const found of search.parts(next, last)) {
+        this.#end.noteAnswer()
+        await this.#deliver(found.logs)
+        done = found.last
+        if (done.number === to) this.#end.finish()
+        if (this.#end.isOver) break
+      }
+    } catch (error) {
+      if (lacksIndex(error)) reads.usesIndex = false
+      // The blocks that were searched may be abandoned, so the position alone says where to go on.
+      if (isBcosError(error, 'SDK_ABANDONED_BLOCK')) return undefined
+    }
+    return done
+  }
+
   /** Lets a node search from the first unfinished block on. */
   async #search(push: PushTransport): Promise<void> {
     await this.#confirmPosition()
+    const place = this.#place
+    const searched = await this.#catchUp(place.blockNumber)
+    if (place !== this.#place) await this.#confirmPosition()
     if (this.#end.isOver) return
     const { logs, queries } = this.#parts
     // Later logs of a search that has ended would follow a gap.
@@ -149,7 +182,7 @@ export class EventWatch implements Subscription {
           groupId: queries.groupId,
           addresses: logs.addresses ?? [],
           topics: logs.topics ?? [],
-          fromBlock: this.#place.blockNumber,
+          fromBlock: searched?.number ?? this.#place.blockNumber,
           toBlock: logs.to,
         },
         {
@@ -223,7 +256,13 @@ export class EventWatch implements Subscription {
     for (await this.#confirmPosition(); !this.#end.isOver; await this.#confirmPosition()) {
       try {
         const height = await reads.height()
-        return { next: (await trail.next(reads, height)) ?? this.#place.blockNumber, height }
+        const next = (await trail.next(reads, height)) ?? this.#place.blockNumber
+        const place = this.#place
+        const searched = await this.#catchUp(next, height)
+        if (searched !== undefined) trail.add(searched.number, searched.hash)
+        // A search that has delivered logs and then met a restore must confirm the new position.
+        else if (place !== this.#place) continue
+        return { next: searched === undefined ? next : searched.number + 1, height }
       } catch (error) {
         this.#end.report(error)
         await sleep(timers, RETRY_MS)
@@ -266,12 +305,16 @@ export class EventWatch implements Subscription {
   }
 }
 
+const lacksIndex = (error: unknown): boolean =>
+  isBcosError<RpcError>(error, 'SDK_RPC_ERROR') && NO_INDEX.has(error.details.rpcCode)
+
 function before(blockNumber: number): EventPosition {
   return { blockNumber, transactionIndex: -1, logIndex: -1 }
 }
 
-async function beforeLatest(reads: SharedReads): Promise<EventPosition> {
+async function placeNow(reads: SharedReads, from = 'latest'): Promise<EventPosition> {
   const height = await reads.height(true)
+  if (from === 'next') return before(height + 1)
   return { ...before(height), blockHash: await reads.hash(height) }
 }
 

@@ -23,10 +23,10 @@ export interface EventLog extends ReceiptLog {
 /** Selects logs and blocks. */
 export interface WatchedLogs extends LogFilter {
   /**
-   * First block; `latest` is the current last one.
+   * First block. `latest` is the current last one, whose logs are reported although they exist already. `next` is the one after it.
    * @default latest
    */
-  readonly from?: number | 'latest'
+  readonly from?: number | 'latest' | 'next'
   /** The position of the last log that the application has stored. The subscription resumes behind it, whatever `from` is. */
   readonly after?: string | undefined
   /** Last block. Default: no end. */
@@ -69,7 +69,7 @@ function alternatives(topic: string | readonly string[] | null): readonly string
 }
 
 /** Whether a log matches. A missing topic does not match a condition. */
-function isWanted(log: ReceiptLog, { addresses, topics }: LogPattern): boolean {
+export function isWanted(log: ReceiptLog, { addresses, topics }: LogPattern): boolean {
   if (addresses.size > 0 && !addresses.has(bareHex(log.address))) return false
   return topics.every((wanted, position) => {
     const topic = log.topics[position]

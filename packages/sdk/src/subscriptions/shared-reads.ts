@@ -38,7 +38,11 @@ export class SharedReads {
   readonly #polls = new Map<number, { due: Set<() => void>; cancel: () => void }>()
   #lastRequest: Promise<unknown> | undefined
 
-  constructor(parts: SharedReadsParts) {
+  /** False for a client that verifies receipts, because the index has no proofs, and once a node has said that it has no index. */
+  usesIndex: boolean
+
+  constructor(parts: SharedReadsParts, usesIndex: boolean) {
+    this.usesIndex = usesIndex
     this.#parts = parts
   }
 

@@ -1,0 +1,103 @@
+/**
+ * Decodes logs with the events of an ABI, and says why a log cannot be decoded.
+ * @module
+ */
+import { bareHex, to0x, utf8 } from '@bcos-ts/common/internal'
+import type { Address, CryptoSuite } from '@bcos-ts/protocol'
+import { type AbiItem, signatureOf } from '@bcos-ts/protocol/abi'
+import {
+  type AnyAbi,
+  fitsAnyContract,
+  itemsOf,
+  type LogReading,
+  readLog,
+} from '@bcos-ts/protocol/internal/abi'
+import { SdkError } from '../errors.ts'
+import type { ReceiptLog } from '../receipt.ts'
+import type { ContractEvent } from './event-types.ts'
+
+/** The ABI has no event with the log's first topic, none that fits its topics and data, or several. */
+type Fault = 'unknown' | 'misfit' | 'ambiguous'
+
+const REMEDY = 'Add the ABI of the version that has emitted it, as in [...v1.abi, ...v2.abi]'
+
+/** A log of a contract that its ABI cannot decode. `details.position` is set in subscriptions and searches. */
+export class UndecodedLogError<TLog extends ReceiptLog = ReceiptLog> extends SdkError<
+  'SDK_UNDECODED_LOG',
+  { readonly reason: Fault; readonly position?: string }
+> {
+  readonly log: TLog
+
+  constructor(log: TLog, reason: Fault, event: string, position?: string) {
+    const text = {
+      unknown: `has the first topic ${event}, which is of no event of the ABI. ${REMEDY}`,
+      misfit: `does not fit ${event} of the ABI in its topics or data. ${REMEDY}`,
+      ambiguous: `fits several forms of ${event}, so its values could be swapped. Read the blocks of each version with the ABI of that version`,
+    }[reason]
+    super(
+      'SDK_UNDECODED_LOG',
+      `a log of ${log.address}${position === undefined ? '' : ` at ${position}`} ${text}, or go past it with the option onUndecoded`,
+      { details: { reason, ...(position !== undefined && { position }) } },
+    )
+    this.log = log
+  }
+}
+
+export class EventDecoder {
+  readonly events: readonly AbiItem[]
+  readonly #byTopic = new Map<string, AbiItem[]>()
+
+  constructor(abi: AnyAbi, suites: readonly CryptoSuite[]) {
+    this.events = itemsOf(abi).filter(({ type }) => type === 'event')
+    for (const item of this.events) {
+      if (item.anonymous === true) continue
+      for (const topic of hashesOf(utf8(signatureOf(item)), suites))
+        this.#byTopic.set(topic, [...(this.#byTopic.get(topic) ?? []), item])
+    }
+  }
+
+  read<TLog extends ReceiptLog>(
+    log: TLog,
+    position?: string,
+  ): LogReading | UndecodedLogError<TLog> {
+    const topic = log.topics[0] ? to0x(log.topics[0]) : 'none'
+    const forms = this.#byTopic.get(topic)
+    if (forms === undefined) return new UndecodedLogError(log, 'unknown', topic, position)
+    const [reading, other] = readLog(forms, log)
+    if (reading !== undefined && other === undefined) return reading
+    const fault = other === undefined ? 'misfit' : 'ambiguous'
+    return new UndecodedLogError(log, fault, signatureOf(forms[0]!), position)
+  }
+
+  /**
+   * The events in logs of any contracts, and the logs of `own` that cannot be decoded. With `isCareful`, an event of another
+   * contract is left out if this ABI could swap its values.
+   */
+  readAll(
+    logs: readonly ReceiptLog[],
+    own: Address,
+    isCareful: boolean,
+  ): { readonly events: ContractEvent[]; readonly undecoded: UndecodedLogError[] } {
+    const events: ContractEvent[] = []
+    const undecoded: UndecodedLogError[] = []
+    for (const log of logs) {
+      // Programs in JavaScript may pass logs without an address.
+      const isOwn = bareHex(log.address ?? own) === own
+      const found = this.read(log)
+      if (found instanceof UndecodedLogError) {
+        if (isOwn) undecoded.push(found)
+      } else if (isOwn) events.push(eventOf(found))
+      else if (!isCareful || fitsAnyContract(found.item))
+        events.push({ ...eventOf(found), emitter: log.address })
+    }
+    return { events, undecoded }
+  }
+}
+
+export const eventOf = ({ item, args }: LogReading): ContractEvent => ({
+  name: item.name ?? '',
+  args,
+})
+
+export const hashesOf = (bytes: Uint8Array, suites: readonly CryptoSuite[]): string[] =>
+  suites.map((suite) => to0x(suite.hash(bytes)))

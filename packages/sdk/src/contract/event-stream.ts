@@ -1,0 +1,104 @@
+/**
+ * Delivers the events of a contract, from a subscription or from a search of existing blocks.
+ * @module
+ */
+import type { Address, CryptoSuite } from '@bcos-ts/protocol'
+import type { Abi } from '@bcos-ts/protocol/internal/abi'
+import { EventCode } from '@bcos-ts/protocol/internal/channel'
+import type { Client } from '../client/client.ts'
+import { EventRefusedError } from '../errors.ts'
+import type { SearchedLogs } from '../subscriptions/index-search.ts'
+import type { EventLog } from '../subscriptions/log-filter.ts'
+import { positionOf } from '../subscriptions/position.ts'
+import type { Subscription } from '../subscriptions/subscription.ts'
+import { type EventDecoder, eventOf, UndecodedLogError } from './event-decoder.ts'
+import { EventSelection } from './event-filter.ts'
+import type {
+  ContractEventsOptions,
+  EventArgumentsOption,
+  PastEventsOptions,
+  ResumableEvent,
+} from './event-types.ts'
+
+/** The contract whose events are read. */
+export interface EventSource {
+  readonly client: Client
+  readonly address: Address
+  readonly decoder: EventDecoder
+  readonly suites: readonly CryptoSuite[]
+}
+
+export function watchContract(
+  { client, address, decoder, suites }: EventSource,
+  choice: string | readonly string[],
+  listener: (event: ResumableEvent) => void | Promise<void>,
+  options: ContractEventsOptions & EventArgumentsOption<Abi, string>,
+): Subscription {
+  const { from, to, after, args, topics = [], onError, onUndecoded } = options
+  const selection = new EventSelection(decoder.events, choice, args, suites)
+  const rest = Array.from(topics, (one) => one ?? null)
+  const logs: SearchedLogs = {
+    addresses: [address],
+    topics: selection.topics.length + rest.length === 0 ? [] : [firstTopic(selection), ...rest],
+    words: selection.words,
+    ...(from !== undefined && { from }),
+    ...(to !== undefined && { to }),
+    after,
+  }
+  let lastError: Error | undefined
+  const take = async (log: EventLog): Promise<void> => {
+    const position = positionOf(log)
+    const found = decoder.read(log, position)
+    if (!(found instanceof UndecodedLogError)) {
+      if (selection.accepts(found)) await listener({ ...eventOf(found), log, position })
+    } else if (selection.mayAccept(log)) {
+      if (onUndecoded === undefined) throw (lastError = found)
+      await onUndecoded(found)
+    }
+  }
+  const report = (error: Error): void => {
+    onError?.(error)
+    // Unlike an error of the listener, this one would come again for ever.
+    if (error === lastError) subscription.stop()
+  }
+  const subscription = client.watchEvents(logs, ([log]) => take(log!), {
+    isOneByOne: true,
+    ...(onError !== undefined && { onError: report }),
+  })
+  return subscription
+}
+
+const firstTopic = ({ topics }: EventSelection): string | readonly string[] | null =>
+  topics.length > 1 ? topics : (topics[0] ?? null)
+
+export async function searchContract(
+  source: EventSource,
+  choice: string | readonly string[],
+  options: PastEventsOptions<Abi, string>,
+): Promise<ResumableEvent[]> {
+  const { client } = source
+  const [height, suite] = await Promise.all([client.getBlockNumber(), client.suite()])
+  const { from = 0, to = height } = options
+  if (to > height) {
+    const reason = `the node has the blocks up to ${height}, not ${to}; wait for it, or leave out "to"`
+    throw new EventRefusedError(EventCode.invalidRange, reason)
+  }
+  const found: ResumableEvent[] = []
+  if (from > to && options.after === undefined) return found
+  let failure: Error | undefined
+  const onError = (error: Error): void => {
+    failure ??= error
+    search.stop()
+  }
+  const search = watchContract(
+    { ...source, suites: [suite] },
+    choice,
+    (one) => void found.push(one),
+    { ...options, from, to, onError },
+  )
+  await search.ended
+  if (failure !== undefined) throw failure
+  // A closed client ends the search early, and refuses this request.
+  await client.getBlockNumber()
+  return found
+}

@@ -1,0 +1,138 @@
+/**
+ * Finds the logs of old blocks in the index of a bcos-ts node, so that a subscription need not read their receipts.
+ * `eth_getLogs` cannot serve: it numbers logs and transactions in another way, and its group depends on the URL.
+ * @module
+ */
+import { fromHex } from '@bcos-ts/common'
+import type { IndexedEvent } from '@bcos-ts/protocol/internal/ports'
+import type { GroupQueries } from '../client/group-queries.ts'
+import { address0x } from '../client/hex.ts'
+import { hasReached } from './continuity.ts'
+import { type EventLog, isWanted, logsOf, type LogPattern, type WatchedLogs } from './log-filter.ts'
+import { isBehind } from './position.ts'
+import type { SharedReads } from './shared-reads.ts'
+
+/** The logs of a subscription, with a hint for the index. */
+export interface SearchedLogs extends WatchedLogs {
+  /** The listener needs only logs that have one of these words, as 64 digits, in a topic or in their data. */
+  readonly words?: readonly string[] | undefined
+}
+
+export interface SearchedBlock {
+  readonly number: number
+  readonly hash: string
+}
+
+/** All wanted logs of the blocks up to `last`. */
+interface Found<TBlock> {
+  readonly logs: readonly EventLog[]
+  readonly last: TBlock
+}
+
+const PAGE = 1000
+/** Each first topic needs a query. With more, one query asks for all logs of the contracts. */
+const QUERIES_MAX = 16
+const HASHES_AT_ONCE = 16
+/** With gaps of these kinds, the list of logs is complete up to `indexedBlock`. */
+const HARMLESS_GAP = /^(?:undone|undecoded|behind)$/
+/** The index finds any word that is as short as an address. */
+const SHORT_WORD = /^0{24}/
+
+export class IndexSearch {
+  readonly #queries: GroupQueries
+  readonly #reads: SharedReads
+  readonly #pattern: LogPattern
+  readonly #party: readonly string[] | undefined
+
+  constructor(
+    { queries, reads }: { readonly queries: GroupQueries; readonly reads: SharedReads },
+    pattern: LogPattern,
+    hint: readonly string[] | undefined,
+  ) {
+    this.#queries = queries
+    this.#reads = reads
+    this.#pattern = pattern
+    const ofTopics = pattern.topics.slice(1).map((values) => Array.from(values))
+    const short = [hint ?? [], ...ofTopics].find(
+      (words) => words.length > 0 && words.every((word) => SHORT_WORD.test(word)),
+    )
+    this.#party = short?.map((word) => `0x${word.slice(24)}`)
+  }
+
+  /** The logs of existing blocks in order, as far as the index is complete. Throws `SDK_ABANDONED_BLOCK` after a restore. */
+  async *parts(from: number, to: number): AsyncGenerator<Found<SearchedBlock>> {
+    const reads = this.#reads
+    const blockHash = await reads.hash(to)
+    const end = { blockNumber: to, transactionIndex: 0, logIndex: 0, blockHash }
+    while (from <= to) {
+      const found = await this.#part(from, to)
+      if (found === undefined) return
+      const hash = found.last === to ? blockHash : await reads.hash(found.last)
+      // After a restore, the logs and the hashes could be of different chains.
+      if (!(await hasReached(reads, end))) return
+      yield { logs: found.logs, last: { number: found.last, hash } }
+      from = found.last + 1
+    }
+  }
+
+  /**
+   * Searches from block `from` on, and may end before `to`. Returns `undefined` if the index cannot vouch for that block. It
+   * uses no cursor, because the next request may reach another node, where the cursor would skip logs.
+   */
+  async #part(from: number, to: number): Promise<Found<number> | undefined> {
+    const { addresses, topics } = this.#pattern
+    const firsts = [...(topics[0] ?? [])].map((topic) => `0x${topic}`)
+    const filter = {
+      contract: addresses.size > 0 ? [...addresses].map(address0x) : undefined,
+      party: this.#party,
+      fromBlock: from,
+      toBlock: to,
+      order: 'oldest',
+      limit: PAGE,
+    } as const
+    const events = firsts.length > 0 && firsts.length <= QUERIES_MAX ? firsts : [undefined]
+    const pages = await Promise.all(
+      events.map((event) => this.#queries.index.events({ ...filter, event })),
+    )
+    let last = to
+    for (const { items, next, indexedBlock, gaps = [] } of pages) {
+      if (!(indexedBlock >= from) || gaps.some(({ kind }) => !HARMLESS_GAP.test(kind)))
+        return undefined
+      const cut = next === null ? to : (items.at(-1)?.blockNumber ?? from) - 1
+      last = Math.min(last, cut, indexedBlock)
+    }
+    const items = pages.flatMap((page) => page.items)
+    if (last >= from) return { logs: await this.#logsOf(items, last), last }
+    // A page has ended in the first block: that block is full of such logs, or the node has run out of time.
+    if (from < to && !items.some(({ blockNumber }) => blockNumber === from))
+      return this.#part(from, Math.floor((from + to) / 2))
+    return { logs: logsOf(await this.#reads.block(from), this.#pattern), last: from }
+  }
+
+  async #logsOf(items: readonly IndexedEvent[], last: number): Promise<EventLog[]> {
+    const logs = items
+      .map(logOf)
+      .filter((log) => log.blockNumber <= last && isWanted(log, this.#pattern))
+      .toSorted((one, other) => (isBehind(one, other) ? 1 : -1))
+    const numbers = [...new Set(logs.map(({ blockNumber }) => blockNumber))]
+    const hashes = new Map<number, string>()
+    while (numbers.length > 0) {
+      const some = numbers.splice(0, HASHES_AT_ONCE)
+      await Promise.all(some.map(async (one) => hashes.set(one, await this.#reads.hash(one))))
+    }
+    return logs.map((log) => Object.assign(log, { blockHash: hashes.get(log.blockNumber)! }))
+  }
+}
+
+function logOf(event: IndexedEvent): Omit<EventLog, 'blockHash'> {
+  const { contract, topics, data, blockNumber, transactionHash, transactionIndex, logIndex } = event
+  return {
+    address: contract,
+    topics: topics.map((topic) => fromHex(topic)),
+    data: fromHex(data),
+    blockNumber,
+    transactionHash,
+    transactionIndex,
+    logIndex,
+  }
+}
