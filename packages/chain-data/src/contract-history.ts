@@ -28,7 +28,10 @@ export function keepContracts(history: ContractHistory, height: number): void {
   const knownHeight = isShared ? Math.min(height, record.height ?? height) : height
   const differencesTo = (recorded: readonly ContractVersion[]) =>
     versionDifferences(recorded, versions, knownHeight)
-  const [first] = height === 0 ? [] : differencesTo(record.contracts ?? assumedOf(record, versions))
+  // Before the first block, contracts may change. A node that has lost one has probably lost its module.
+  const first = differencesTo(record.contracts ?? assumedOf(record, versions)).find(
+    ({ address }) => height > 0 || !versions.some((one) => one.address === address),
+  )
   // A node that has missed an upgrade has checked each of its blocks against its group, whose versions are the right ones.
   const { contractsOfGroup } = record
   if (first !== undefined && (!contractsOfGroup || differencesTo(contractsOfGroup).length > 0))

@@ -5,11 +5,13 @@
 import { InvariantViolation, messageOf, readyOf, recordOf, toHex } from '@bcos-ts/common/internal'
 import type { CryptoSuite } from '@bcos-ts/protocol'
 import type { JsonTypes, ParamsOf } from '@bcos-ts/protocol/internal/methods'
+import { forwarding } from '@bcos-ts/protocol/internal/parts'
 import type { JsonValue } from '@bcos-ts/protocol/json'
-import type { GroupService, NodeService } from '@bcos-ts/protocol/ports'
+import type { NodeService } from '@bcos-ts/protocol/ports'
 import { OwnMethodError, RpcError } from './errors.ts'
 import { LETTERS, memberGroupOf, method, type RoutedMethod } from './method.ts'
 import { methods } from './methods/index.ts'
+import { nativeReaders, type ReadingGroup } from './native-reader.ts'
 
 /** The types of a method's parameters, such as `['string', 'integer']`. */
 export type ParamNames = readonly (keyof JsonTypes)[]
@@ -27,7 +29,7 @@ export interface NodeMethod<TParams extends ParamNames = ParamNames> extends Dec
   readonly isOfGroup?: false
   run(
     context: { readonly node: NodeService; readonly suite: CryptoSuite },
-    params: ParamsOf<TParams>,
+    params: NoInfer<ParamsOf<TParams>>,
   ): unknown
 }
 
@@ -38,8 +40,8 @@ export interface NodeMethod<TParams extends ParamNames = ParamNames> extends Dec
 export interface GroupMethod<TParams extends ParamNames = ParamNames> extends Declared<TParams> {
   readonly isOfGroup: true
   run(
-    context: { readonly group: GroupService; readonly suite: CryptoSuite },
-    params: ParamsOf<TParams>,
+    context: { readonly group: ReadingGroup; readonly suite: CryptoSuite },
+    params: NoInfer<ParamsOf<TParams>>,
   ): unknown
 }
 
@@ -71,7 +73,11 @@ export function methodOf(own: NodeMethod | GroupMethod): RoutedMethod {
   return {
     target: 'group',
     method: method(['i', ...letters], (call, [groupId, ...params]) =>
-      resultOf(() => own.run({ group: memberGroupOf(call, groupId), suite: call.suite }, params)),
+      resultOf(() => {
+        const found = memberGroupOf(call, groupId)
+        const group = forwarding(found, { native: nativeReaders(call, found) })
+        return own.run({ group, suite: call.suite }, params)
+      }),
     ),
   }
 }

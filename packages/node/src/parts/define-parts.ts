@@ -57,10 +57,7 @@ export interface Parts {
 
 /** Methods whose `run` gets the parameters that their `params` name. */
 type TypedMethods<TParams extends Readonly<Record<string, ParamNames>>> = {
-  readonly [Name in keyof TParams]: { readonly params: TParams[Name] } & (
-    | Omit<NodeMethod<NoInfer<TParams[Name]>>, 'params'>
-    | Omit<GroupMethod<NoInfer<TParams[Name]>>, 'params'>
-  )
+  readonly [Name in keyof TParams]: NodeMethod<TParams[Name]> | GroupMethod<TParams[Name]>
 }
 
 /**
@@ -69,11 +66,14 @@ type TypedMethods<TParams extends Readonly<Record<string, ParamNames>>> = {
  */
 export function defineParts<
   const TParams extends Readonly<Record<string, ParamNames>>,
-  const TMethods = OwnMethods,
+  const TMethods,
 >(
   parts: Omit<Parts, 'rpcMethods'> & {
     readonly rpcMethods?: (TMethods & TypedMethods<TParams>) | undefined
   },
-): Omit<Parts, 'rpcMethods'> & { readonly rpcMethods?: TMethods | undefined } {
+): Omit<Parts, 'rpcMethods'> & {
+  readonly rpcMethods?: (unknown extends TMethods ? never : TMethods) | undefined
+}
+export function defineParts(parts: Parts): Parts {
   return parts
 }

@@ -1,21 +1,24 @@
+import type { JsonTypes, ParamsOf } from '@bcos-ts/protocol/internal/methods'
 /**
  * Calls the JSON-RPC methods of a module of parts, with the types of that module.
  * @module
  */
-import type { JsonTypes, ParamsOf } from '@bcos-ts/protocol/internal/methods'
+import type { JsonValue } from '@bcos-ts/protocol/json'
 
 /** What a client gets for a result: the node sends a `bigint` as decimal text, and bytes as text with `0x`. */
 type Sent<T> = unknown extends T
   ? unknown
-  : T extends bigint
-    ? `${bigint}`
-    : T extends Uint8Array | ArrayBuffer
-      ? `0x${string}`
-      : T extends { toJSON(): infer TJson }
-        ? TJson
-        : T extends object
-          ? { [Name in keyof T]: Sent<T[Name]> }
-          : T
+  : T extends JsonValue
+    ? T
+    : T extends bigint
+      ? `${bigint}`
+      : T extends Uint8Array | ArrayBuffer
+        ? `0x${string}`
+        : T extends { toJSON(): infer TJson }
+          ? TJson
+          : T extends object
+            ? { [Name in keyof T]: Sent<T[Name]> }
+            : T
 
 /** A method without a result answers null. */
 type Answer<T> = [T] extends [void] ? null : T extends undefined ? null : Sent<T>

@@ -42,6 +42,7 @@ import type {
   ResumableEvent,
 } from './event-types.ts'
 import { functionCalledBy } from './find-item.ts'
+import { type NativeDefinition, nativePlaceOf } from './native.ts'
 import { assertBlockNumber, readAtBlock } from './read-at-block.ts'
 import type { DeployOptions } from './registration.ts'
 import { type ContractResult, type Results, resultsOf, withResults } from './results.ts'
@@ -129,6 +130,15 @@ export class Contract<const TAbi extends AnyAbi = Abi> {
   static async signDeployment(...deployment: Deployment): Promise<Transaction> {
     const [{ client, account }] = deployment
     return client.sign(account, (await prepareDeployment(...deployment)).transaction)
+  }
+
+  /** A native contract of `defineContract`, with the types of its definition. Pass all its versions to read the events of each. */
+  static native<const TDefinition extends NativeDefinition>(
+    contract: TDefinition | readonly TDefinition[],
+    init: Omit<ReadingContractInit, 'abi'>,
+  ): Contract<readonly TDefinition['abi'][number][]> {
+    const { address, abi } = nativePlaceOf(contract)
+    return new Contract(address, { ...init, abi })
   }
 
   /** The same contract for another account. */

@@ -1,0 +1,145 @@
+/** The types that a program gets for its own native contracts and JSON-RPC methods, and the values behind them. */
+import { chainContracts, startDevNode } from '@bcos-ts/node'
+import { defineParts, type Parts } from '@bcos-ts/node/parts'
+import { defineContract, refuse } from '@bcos-ts/precompiled'
+import { Client, Contract, generateAccount, httpTransport } from '@bcos-ts/sdk'
+import { afterAll, beforeAll, describe, expect, expectTypeOf, it, onTestFinished } from 'vitest'
+import { Cluster, suites } from '../../node/test/cluster.ts'
+
+const state = { used: 'mapping(string => uint64)' } as const
+const first = defineContract({
+  name: 'Quota',
+  address: 0x5100,
+  state,
+  events: ['Used(string farm, uint64 amount)'],
+  functions: {
+    'use(string farm, uint64 amount)'(call, farm, amount) {
+      call.state.used.set(farm, amount)
+      call.emit('Used', farm, amount)
+    },
+    'usedBy(string farm) view returns (uint64)': (call, farm) =>
+      farm === '' ? refuse('请填写农场') : call.state.used.get(farm),
+  },
+})
+const second = defineContract({
+  name: 'Quota',
+  address: 0x5100,
+  since: 2,
+  state,
+  events: ['Used(string farm, uint64 amount, bool isLate)'],
+  functions: {
+    'use(string farm, uint64 amount)': ({ emit }, farm, amount) => emit('Used', farm, amount, true),
+    'lot() pure returns ((string product, uint64 grams))': () => ({ product: 'tea', grams: 5n }),
+  },
+})
+
+describe.each([false, true])('a native contract in the SDK, national: %s', (isGuomi) => {
+  it('has the types and the events of all its versions', async () => {
+    const chain = await startDevNode({
+      isGuomi,
+      contracts: (all) => chainContracts(all, [first, second]),
+    })
+    const client = new Client({ transport: httpTransport({ url: chain.url }), pollMs: 20 })
+    onTestFinished(() => client.close().then(() => chain.stop()))
+    const init = { client, account: generateAccount(await client.suite()) }
+    const old = Contract.native(first, init)
+    await old.send('use', 'farm', 5n)
+    expectTypeOf(await old.read('usedBy', 'farm')).toEqualTypeOf<bigint>()
+
+    const quota = Contract.native([second, first], init)
+    await quota.send('use', 'farm', 6n)
+    const lot = await quota.read('lot')
+    expectTypeOf(lot.grams).toEqualTypeOf<bigint>()
+    expect({ ...lot }).toEqual({ product: 'tea', grams: 5n })
+    expect(await quota.at({ block: 1 }).read('usedBy', 'farm')).toBe(5n)
+    expect((await quota.pastEvents('Used')).map(({ args }) => args)).toEqual([
+      { farm: 'farm', amount: 5n },
+      { farm: 'farm', amount: 6n, isLate: true },
+    ])
+
+    // @ts-expect-error -- the amount is no text
+    await expect(quota.send('use', 'farm', 'much')).rejects.toThrow('amount')
+    // @ts-expect-error -- the first version lacks this function
+    await expect(old.read('lot')).rejects.toThrow('lot')
+    expect(() => Contract.native([first, { ...second, address: 0x5101 }], init)).toThrow(
+      'its versions',
+    )
+  })
+})
+
+const parts = defineParts({
+  contracts: [first],
+  rpcMethods: {
+    getUsed: {
+      isOfGroup: true,
+      params: ['string'],
+      run: async ({ group }, [farm]) => ({
+        farm,
+        used: await group.native(first).read('usedBy', farm),
+      }),
+    },
+    getHeight: { isOfGroup: true, params: [], run: ({ group }) => group.chain.height() },
+    repeat: { params: ['string', 'integer'], run: (_, [text, count]) => text.repeat(count) },
+    hash: { params: [], run: ({ suite }) => suite.hash(new Uint8Array()) },
+    nothing: { params: [], run: () => {} },
+  },
+})
+
+describe('own JSON-RPC methods in the SDK', () => {
+  const cluster = new Cluster({ size: 1, groups: { 1: [0] }, parts: { ...parts, module: '' } })
+  const transport = {
+    request: (method: string, params: readonly unknown[]) =>
+      cluster.nodes[0]!.result(method, ...params),
+    close: async () => {},
+  }
+  const client = new Client({ transport })
+  beforeAll(() => cluster.start())
+  afterAll(() => cluster.stop())
+
+  it('have the parameters of their declaration, and their result as JSON has it', async () => {
+    const [ofGroup, ofNode] = [client.methods<typeof parts>(), client.node.methods<typeof parts>()]
+    expectTypeOf(parts).toExtend<Parts>()
+    expectTypeOf<keyof typeof ofGroup>().toEqualTypeOf<'getUsed' | 'getHeight'>()
+    expectTypeOf(ofNode.repeat).parameters.toEqualTypeOf<[string, number]>()
+    const used = await ofGroup.getUsed('farm')
+    expectTypeOf(used).toEqualTypeOf<{ farm: string; used: `${bigint}` }>()
+    expect(used).toEqual({ farm: 'farm', used: '0' })
+    expect(await ofNode.repeat('ab', 2)).toBe('abab')
+    expectTypeOf(ofNode.hash).returns.resolves.toEqualTypeOf<`0x${string}`>()
+    expect(await ofNode.hash()).toBe(`0x${suites.standard.hash(new Uint8Array()).toHex()}`)
+    expectTypeOf(ofNode.nothing).returns.resolves.toBeNull()
+    // @ts-expect-error -- a farm is text
+    await expect(ofGroup.getUsed(5)).rejects.toThrow('-32602')
+  })
+
+  it('pass the refusal of a contract on', async () => {
+    await expect(client.methods<typeof parts>().getUsed('')).rejects.toThrow('请填写农场')
+  })
+
+  it('do not compile with a wrong use of a parameter or a contract', () => {
+    const wrong = defineParts({
+      rpcMethods: {
+        // @ts-expect-error -- text has no such method
+        round: { params: ['string'], run: (_, [text]) => text.toFixed() },
+        use: {
+          isOfGroup: true,
+          params: [],
+          // @ts-expect-error -- the function writes
+          run: ({ group }) => group.native(first).read('use', '', 1n),
+        },
+        // @ts-expect-error -- a method about the node has no group
+        height: { params: [], run: ({ group }) => group },
+      },
+    })
+    expect(Object.keys(wrong.rpcMethods ?? {})).toHaveLength(3)
+  })
+
+  it('answer the methods of bcos-ts with checked types', async () => {
+    expect((await client.getExtensions())['documents']).toMatchObject({ isOn: false })
+    expect(await client.getBalance('11'.repeat(20))).toBe(0n)
+    const lying = new Client({
+      transport: { ...transport, request: async () => ({ documents: { isOn: 'yes' } }) },
+    })
+    await expect(lying.getExtensions()).rejects.toMatchObject({ code: 'SDK_INVALID_ANSWER' })
+  })
+})
