@@ -3,7 +3,7 @@
  * node with empty data could follow the chain.
  * @module
  */
-import type { Startable } from '@bcos-ts/common'
+import { type Logger, messageOf, type Startable } from '@bcos-ts/common/internal'
 import {
   type ContractVersion,
   type VersionDifference,
@@ -19,6 +19,21 @@ export interface ContractHistory {
   readonly versions: readonly ContractVersion[]
   /** Whether another process, such as a twin, can add blocks without this folder. */
   readonly isShared: boolean
+  readonly logger: Logger
+}
+
+/** Changes the record. A full disk only pauses a group, so it must not stop a node here. */
+export function noteContracts(
+  { dataFolder, logger }: ContractHistory,
+  change: RecordedParts,
+): void {
+  try {
+    recordParts(dataFolder, change)
+  } catch (error) {
+    logger.warn('The native contracts were not recorded in parts.json', {
+      reason: messageOf(error),
+    })
+  }
 }
 
 /** Records the versions in the data folder. Throws `NODE_OTHER_PARTS` if they differ from those of the stored blocks. */
@@ -37,7 +52,7 @@ export function keepContracts(history: ContractHistory, height: number): void {
   if (first !== undefined && (!contractsOfGroup || differencesTo(contractsOfGroup).length > 0))
     throw new OtherPartsError(dataFolder, reasonOf(first, record, height))
   const execution = record.execution?.filter((one) => !ADDRESS.test(one)) ?? []
-  recordParts(dataFolder, { execution, contracts: versions, height: isShared ? height : undefined })
+  noteContracts(history, { execution, contracts: versions, height: isShared ? height : undefined })
 }
 
 /** A record of release 0.5.0 has only the address of each contract, such as `contract 0x5100`. */
@@ -74,13 +89,12 @@ function reasonOf(
 
 /** Keeps in the record of shared data how far this process has brought them: when a version begins, and at the stop. */
 export function followContracts(
-  { dataFolder, versions, isShared }: ContractHistory,
+  history: ContractHistory,
   chain: Pick<BlockStore, 'height' | 'onCommit'>,
 ): Startable {
-  const note = (height: number): void => void (isShared && recordParts(dataFolder, { height }))
-  const beginnings = new Set(versions.map(({ since }) => since))
-  const stopFollowing = chain.onCommit(({ block: { header } }) => {
-    if (beginnings.has(header.number)) note(header.number)
-  })
-  return { start: () => {}, stop: () => (stopFollowing(), note(chain.height())) }
+  if (!history.isShared) return { start: () => {}, stop: () => {} }
+  const note = (): void => noteContracts(history, { height: chain.height() })
+  const beginnings = new Set(history.versions.map(({ since }) => since))
+  const stopFollowing = chain.onCommit(() => void (beginnings.has(chain.height()) && note()))
+  return { start: () => {}, stop: () => (stopFollowing(), note()) }
 }

@@ -70,7 +70,12 @@ export {
   recordedParts,
   recordParts,
 } from './group-data.ts'
-export { type ContractHistory, followContracts, keepContracts } from './contract-history.ts'
+export {
+  type ContractHistory,
+  followContracts,
+  keepContracts,
+  noteContracts,
+} from './contract-history.ts'
 export { plainDataOf } from './import/former-leftovers.ts'
 export type { ImportInit } from './import/import-group.ts'
 export { genesisHashOf, inspectGroup } from './inspect-data.ts'

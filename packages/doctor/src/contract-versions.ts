@@ -30,8 +30,8 @@ export async function checkContractVersions(
   const members = listOf(answer['members']).map((one) => {
     const nodeId = textOf(recordOf(one)['nodeId']) ?? ''
     const versions = contractVersionsIn(recordOf(one)['versions'])
-    const endpoint = peers.find((peer) => peer.nodeId === nodeId)?.endpoint
-    const name = endpoint === undefined ? nameOf(nodeId) : `${nameOf(nodeId)} (${endpoint})`
+    const certified = peers.find((peer) => peer.nodeId === nodeId)?.name
+    const name = certified ? `${certified} (${nameOf(nodeId)})` : nameOf(nodeId)
     return { name, versions, difference: versions && versionDifferences(own, versions)[0] }
   })
   const check = say('groupContracts', { group })

@@ -23,6 +23,8 @@ export type Ask = (method: string, params?: readonly unknown[]) => Promise<Answe
 export interface Peer {
   readonly endpoint: string
   readonly nodeId: string
+  /** The name in its certificate, such as `node3`. */
+  readonly name?: string | undefined
 }
 
 /** A running node. */
@@ -96,6 +98,7 @@ export async function readPeers(ask: Ask): Promise<readonly Peer[] | undefined> 
   return listOf(result).map((peer) => ({
     endpoint: textOf(recordOf(peer)['IPAndPort']) ?? '',
     nodeId: textOf(recordOf(peer)['NodeID']) ?? '',
+    name: textOf(recordOf(peer)['Node']),
   }))
 }
 

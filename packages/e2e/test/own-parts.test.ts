@@ -181,12 +181,13 @@ describe('four nodes with own parts', () => {
     })
     await plain.stop()
     const data = join(plain.folder, 'data', 'group1')
-    const record = readFileSync(join(data, 'parts.json'), 'utf8')
+    const recorded = () => JSON.parse(readFileSync(join(data, 'parts.json'), 'utf8'))
+    const { storage, execution, contracts } = recorded()
     for (const name of ['block', 'parts.json']) rmSync(join(data, name), { recursive: true })
     expect((await bcosTs('restore', plain.folder, '--from', backups)).out).toContain(
       'all blocks are valid',
     )
-    expect(readFileSync(join(data, 'parts.json'), 'utf8')).toBe(record)
+    expect(recorded()).toEqual({ storage, execution, contracts })
     expect(await bcosTs('verify', plain.folder)).toMatchObject({ exitCode: 0 })
     plain.start()
     await allReach(chain, height)

@@ -6,9 +6,9 @@ import {
   type ContractHistory,
   followContracts,
   keepContracts,
-  recordParts,
+  noteContracts,
 } from '@bcos-ts/chain-data/internal'
-import { messageOf, type Startable } from '@bcos-ts/common/internal'
+import type { Startable } from '@bcos-ts/common'
 import { VersionExchange } from '@bcos-ts/ledger/internal'
 import { versionsOf } from '@bcos-ts/precompiled/internal'
 import type { BlockStore } from '@bcos-ts/protocol/ports'
@@ -26,22 +26,16 @@ export const contractUpkeep = (context: GroupContext, chain: BlockStore): Starta
   followContracts(historyOf(context), chain)
 
 export function createVersionExchange(context: GroupContext, chain: BlockStore): VersionExchange {
-  const { dataFolder, versions: own } = historyOf(context)
+  const history = historyOf(context)
   const { network, timers, logger } = context.components
   return new VersionExchange({
     groupId: context.settings.genesis.groupId,
-    own,
+    own: history.versions,
     chain,
     network,
     timers,
     logger,
-    onVersionsOfGroup(contractsOfGroup) {
-      try {
-        recordParts(dataFolder, { contractsOfGroup })
-      } catch (error) {
-        logger.warn('The contracts of the group were not recorded', { reason: messageOf(error) })
-      }
-    },
+    onVersionsOfGroup: (contractsOfGroup) => noteContracts(history, { contractsOfGroup }),
   })
 }
 
@@ -50,5 +44,6 @@ function historyOf({ settings, components, parts }: GroupContext): ContractHisto
     dataFolder: settings.dataFolder,
     versions: versionsOf(components.contracts.extensions ?? []),
     isShared: parts.storageKind === 'server',
+    logger: components.logger,
   }
 }
