@@ -91,7 +91,7 @@ class Describer {
     const text = Function.prototype.toString.call(code)
     const plain = tokensOf(text).join(' ')
     const names = [...new Set(text.match(WORD))].filter(
-      (name) => variables.has(name) && name !== 'this',
+      (name) => variables.has(name) && name !== 'this' && !isAssigned(name, plain),
     )
     const used = freeNamesOf(text, names.toSorted(), this.#closureOf).map(
       (name) => `${name}=${this.describe(usedPartOf(variables.get(name), name, plain), script)}`,
@@ -104,6 +104,14 @@ const isReference = (value: unknown): value is object => Object(value) === value
 const isCode = (value: object): value is Code => typeof value === 'function'
 const isPlain = (value: object): boolean =>
   Object.getPrototypeOf(Object.getPrototypeOf(value) ?? Object.prototype) === null
+
+/** A variable that the function changes, such as a counter for a test, is no constant. `tokens` has a blank between all signs. */
+function isAssigned(name: string, tokens: string): boolean {
+  const word = `(?<![\\w$]|\\. )${RegExp.escape(name)}(?![\\w$])`
+  return new RegExp(
+    `${word} (?:[-+*/%|&?] ){0,2}= [^=>]|${word} ([-+]) \\1 |([-+]) \\2 ${word}`,
+  ).test(tokens)
+}
 
 /** A function that reads only `LIMITS.first` does not depend on the other members, which later versions add. */
 function usedPartOf(value: unknown, name: string, text: string): unknown {
