@@ -22,6 +22,7 @@ import {
 import type {
   BlockExecutor,
   BlockStore,
+  EngineStorage,
   EthereumContracts,
   NativeContracts,
   TableStorage,
@@ -45,6 +46,8 @@ export interface ChainInit {
   readonly storage: TableStorage
   /** What blocks read. @default `storage` */
   readonly readStorage?: Pick<TableStorage, 'select' | 'takesDeltas'> | undefined
+  /** `openBlock` of the storage engine, with which old receipts are read without their whole block. */
+  readonly openBlock?: EngineStorage['openBlock'] | undefined
   readonly genesis: GenesisParameters
   readonly native: NativeContracts
   readonly ethereum: EthereumContracts
@@ -112,7 +115,7 @@ export async function openChain(init: ChainInit): Promise<Chain> {
   if (storage.committedBlock() === undefined) {
     await createGenesis(genesis, { storage, suite, openTables })
   }
-  const store = openBlockStore({ storage, suite, rules: genesis.rules })
+  const store = openBlockStore({ storage, suite, rules: genesis.rules, openBlock: init.openBlock })
   const configured = genesisHash(genesis, suite)
   const hashes = [configured, ...olderForms(genesis).map((one) => genesisHash(one, suite))]
   if (!hashes.some((one) => equalBytes(store.genesisHash(), one))) {

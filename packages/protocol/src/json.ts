@@ -60,8 +60,8 @@ function compact(value: JsonValue): string {
   if (typeof value !== 'object' || value === null) return String(value)
   let text = ''
   if (isArray(value)) {
-    // The engine writes the answers of a batch and the hashes of a block several times faster.
-    if (value.every(isFlatAndSorted)) return stringify(value)
+    // The engine writes the answers of a batch and the lists of a block several times faster.
+    if (isSorted(value)) return stringify(value)
     for (const one of value) text += text === '' ? compact(one) : `,${compact(one)}`
     return `[${text}]`
   }
@@ -73,12 +73,12 @@ function compact(value: JsonValue): string {
   return `{${text}}`
 }
 
-function isFlatAndSorted(value: JsonValue): boolean {
+function isSorted(value: JsonValue | undefined): boolean {
   if (typeof value !== 'object' || value === null) return true
-  if (isArray(value)) return false
+  if (isArray(value)) return value.every(isSorted)
   let previous = ''
   for (const key in value) {
-    if (key < previous || typeof value[key] === 'object') return false
+    if (key < previous || !isSorted(value[key])) return false
     previous = key
   }
   return true

@@ -88,17 +88,44 @@ export function merkleProof(
   index: number,
   suite: CryptoSuite,
 ): MerkleLevel[] {
-  if (index < 0 || index >= hashes.length) throw new RangeError(`no leaf ${index}`)
+  return proofOf(hashes.length, (at) => bytesArgument(hashes[at], 'hash'), index, suite)
+}
+
+/** The same for adjacent hashes. */
+export function merkleProofOfDigests(
+  digests: Uint8Array,
+  index: number,
+  suite: CryptoSuite,
+): MerkleLevel[] {
+  const hashAt = (at: number) => digests.subarray(DIGEST_BYTES * at, DIGEST_BYTES * (at + 1))
+  return proofOf(digests.length / DIGEST_BYTES, hashAt, index, suite)
+}
+
+function proofOf(
+  count: number,
+  hashAt: (index: number) => Uint8Array,
+  index: number,
+  suite: CryptoSuite,
+): MerkleLevel[] {
+  if (index < 0 || index >= count) throw new RangeError(`no leaf ${index}`)
   const proof: MerkleLevel[] = []
-  let at = integerArgument(index, 'index')
-  let level = hashes.map((hash, i) => merkleLeaf(i, hash))
-  while (level.length > 1) {
+  const addLevel = (nodes: readonly Uint8Array[], at: number): void =>
+    void proof.push({ left: nodes.slice(0, at), right: nodes.slice(at + 1) })
+  const first = integerArgument(index, 'index') - (index % WIDTH)
+  // Only the siblings of the leaf become objects.
+  const length = Math.min(WIDTH, count - first)
+  if (count > 1)
+    addLevel(
+      Array.from({ length }, (_, at) => merkleLeaf(first + at, hashAt(first + at))),
+      index - first,
+    )
+  let level = parentsOf(count, (at, into) => (into.integer(at), into.raw(hashAt(at))), suite)
+  for (let at = first / WIDTH; level.length > 1; at = Math.floor(at / WIDTH)) {
     const start = at - (at % WIDTH)
-    proof.push({ left: level.slice(start, at), right: level.slice(at + 1, start + WIDTH) })
+    addLevel(level.slice(start, start + WIDTH), at - start)
     level = parents(level, suite)
-    at = start / WIDTH
   }
-  proof.push({ left: [], right: [] })
+  addLevel([], 0)
   return proof
 }
 

@@ -6,6 +6,7 @@ import {
   decodeBlock,
   ZERO_ADDRESS,
 } from '@bcos-ts/protocol/internal'
+import { EncodedParts, partsOfBlock, wholeBlockBytes } from '@bcos-ts/protocol/internal/codecs'
 import type { JsonObject, JsonValue } from '@bcos-ts/protocol/internal/json'
 import type {
   AccountTotals,
@@ -55,6 +56,7 @@ export class RecordedChain implements BlockStore {
   readonly state: ChainState
   readonly #suite: CryptoSuite
   readonly #blocks = new Map<number, Kept>()
+  readonly #encoded = new Map<number, Uint8Array>()
   readonly #commits = new Emitter<BlockCommitted>()
 
   constructor(file: string | undefined, suite: CryptoSuite, state: ChainState) {
@@ -62,6 +64,7 @@ export class RecordedChain implements BlockStore {
     this.#suite = suite
     for (const { number, rlp } of file === undefined ? [] : recordedBlocks(file)) {
       this.#blocks.set(number, decodeBlock(fromHex(rlp), suite))
+      this.#encoded.set(number, fromHex(rlp))
     }
   }
 
@@ -97,6 +100,11 @@ export class RecordedChain implements BlockStore {
   header = (number: number): BlockHeader | undefined => this.#blocks.get(number)?.block.header
   signatures = (number: number) => this.#blocks.get(number)?.block.signatures ?? []
   block = (number: number): Block | undefined => this.#blocks.get(number)?.block
+  parts = (number: number) => {
+    const [bytes, block] = [this.#encoded.get(number), this.block(number)]
+    if (bytes !== undefined) return new EncodedParts(wholeBlockBytes(bytes), this.#suite)
+    return block && partsOfBlock(block, this.#suite)
+  }
   encodedBlock = (): undefined => undefined
   nonces = (): readonly string[] => []
   transactionCount = () => ({ blockNumber: this.state.height, total: 3755, failed: 89 })

@@ -350,7 +350,7 @@ it('overwrites no block whose batch has reached the disk although its write has 
 })
 
 describe('formats', () => {
-  it('2, with large blocks in the database, opens and continues as 5', async () => {
+  it('2, with large blocks in the database, opens and continues as 6', async () => {
     const older = createByteTables(checkedStore(createLevelByteStore({ path })))
     await older.start()
     await commitUpTo(older, 2)
@@ -359,14 +359,14 @@ describe('formats', () => {
     const storage = await start()
     expect(readFileSync(join(path, 'HEAD'), 'latin1')).toMatch(/^format 4 /)
     await commitUpTo(storage, 3)
-    expect(readFileSync(join(path, 'HEAD'), 'latin1')).toMatch(/^format 5 /)
+    expect(readFileSync(join(path, 'HEAD'), 'latin1')).toMatch(/^format 6 /)
     expectBlocks(storage, upTo(3))
     expect(filedBytes() / BLOCK_BYTES).toBeCloseTo(1, 1)
   })
 
   it('of newer releases are refused', async () => {
     await (await start()).stop()
-    writeHead(6, 0)
+    writeHead(7, 0)
     await expect(start()).rejects.toMatchObject({ code: 'PROTOCOL_NEWER_DATA' })
   })
 })

@@ -68,7 +68,7 @@ it('keeps format 4 until it writes, so that an older release can open what was o
   await listOf(storage.scan())
   expect(formatOf()).toBe(4)
   await storage.rewrite([placeOf('ab'.repeat(32))])
-  expect(formatOf()).toBe(5)
+  expect(formatOf()).toBe(6)
 })
 
 it.each([4, 5])(

@@ -5,6 +5,7 @@ import {
   Emitter,
   equalBytes,
   fromHex,
+  isBcosError,
   LruMap,
   messageOf,
   textToBytes,
@@ -29,6 +30,13 @@ import {
   type VersionRules,
 } from '@bcos-ts/protocol/internal'
 import { packedBatch, packedOf } from '@bcos-ts/protocol/internal/cells'
+import {
+  type BlockBytes,
+  type BlockParts,
+  EncodedParts,
+  partsOfBlock,
+  wholeBlockBytes,
+} from '@bcos-ts/protocol/internal/codecs'
 import { ETHEREUM_ACCOUNTS } from '@bcos-ts/protocol/internal/ethereum'
 import type {
   AccountTotals,
@@ -48,6 +56,7 @@ import type {
 } from '@bcos-ts/protocol/internal/ports'
 import { addBlockRows } from './block-rows.ts'
 import { BlockPendingError, CorruptChainError, NotNextBlockError } from './errors.ts'
+import { headerInRow, type SignedHeader } from './header-row.ts'
 import { readMembership } from './membership.ts'
 import { FIRST_BLOCK, firstBlockRow } from './older-blocks.ts'
 import { RowWriter } from './row-writer.ts'
@@ -60,6 +69,8 @@ const TRANSACTIONS_KEPT = 4096
  */
 const BYTES_AS_TRANSACTION = 8192
 const HASHES_KEPT = 4096
+/** Size of the cache of blocks that a storage has only as a whole, of which clients read single receipts. */
+const ENCODED_BYTES_KEPT = 4_194_304
 
 const Counter = {
   number: 'current_number',
@@ -86,6 +97,8 @@ export interface BlockStoreComponents {
    * store shares its cache of decoded blocks.
    */
   readonly earlier?: BlockStore | undefined
+  /** `openBlock` of the storage engine. Without it, each read of an old receipt reads its whole block. */
+  readonly openBlock?: ((hash: HashText) => BlockBytes | undefined) | undefined
 }
 
 /**
@@ -117,6 +130,8 @@ class TableBlockStore implements BlockStore {
   readonly #rules: VersionRules
   readonly #blocks: LruMap<number, DecodedBlock>
   readonly #hashes: LruMap<number, Uint8Array>
+  readonly #wholes = new LruMap<number, BlockBytes>(ENCODED_BYTES_KEPT, ({ length }) => length)
+  readonly #openBlock: BlockStoreComponents['openBlock']
   readonly #commits = new Emitter<BlockCommitted>()
   #head: Head
   #membership: Membership
@@ -130,11 +145,12 @@ class TableBlockStore implements BlockStore {
   /** Detects overlapping writes. The store has no queue of its own, because `BlockCommitter` serialises the writers. */
   #isWriting = false
 
-  constructor({ storage, suite, rules = DEFAULT_RULES, earlier }: BlockStoreComponents) {
+  constructor({ storage, suite, rules = DEFAULT_RULES, earlier, openBlock }: BlockStoreComponents) {
     const isShared = earlier instanceof TableBlockStore
     this.#blocks = isShared ? earlier.#blocks : new LruMap(TRANSACTIONS_KEPT, weightOf)
     this.#hashes = isShared ? earlier.#hashes : new LruMap(HASHES_KEPT)
     this.#storage = storage
+    this.#openBlock = openBlock
     this.#suite = suite
     this.#rules = rules
     this.#first = Number(this.#value(Name.currentState, FIRST_BLOCK) ?? 1)
@@ -178,14 +194,16 @@ class TableBlockStore implements BlockStore {
   }
 
   header(number: number): BlockHeader | undefined {
-    return this.#decoded(number)?.block.header
+    return this.#signedHeader(number)?.header
   }
 
   signatures(number: number): readonly BlockSignature[] {
-    return this.#decoded(number)?.block.signatures ?? []
+    return this.#signedHeader(number)?.signatures ?? []
   }
 
   numberOf(hash: HashText): number | undefined {
+    const listed = this.#listedHeader(hash)?.header.number
+    if (listed !== undefined && listed >= this.#first) return listed
     const text = this.#value(Name.hashToBlock, hash)
     if (text === undefined) {
       if (this.#first > 1) throw new BlockPendingError(`block ${hash}, if it exists,`, this.#first)
@@ -198,12 +216,23 @@ class TableBlockStore implements BlockStore {
     return this.#decoded(number)?.block
   }
 
+  parts(number: number): BlockParts | undefined {
+    const known = this.#blocks.get(number)
+    if (known !== undefined) return partsOfBlock(known.block, this.#suite, this.#rules)
+    const bytes = this.#bytesOf(number)
+    return bytes && readable(() => new EncodedParts(bytes, this.#suite))
+  }
+
   encodedBlock(number: number): Uint8Array | undefined {
     const text = this.#encoded(number)
     return text === undefined ? undefined : textToBytes(text)
   }
 
   transaction(hash: HashText): MinedTransaction | undefined {
+    return this.#find(hash)?.mined
+  }
+
+  #find(hash: HashText): { mined: MinedTransaction; parts: BlockParts } | undefined {
     const row = this.#row(Name.txHashToBlock, hash)
     if (row === undefined) {
       if (this.#first > 1) {
@@ -211,20 +240,20 @@ class TableBlockStore implements BlockStore {
       }
       return undefined
     }
-    const decoded = this.#decoded(Number(row.get('value')))
-    const index = Number(row.get('index'))
-    const transaction = decoded?.block.transactions[index]
-    if (decoded === undefined || transaction === undefined) {
+    const [blockNumber, index] = [Number(row.get('value')), Number(row.get('index'))]
+    const [parts, blockHash] = [this.parts(blockNumber), this.hashOf(blockNumber)]
+    const transaction = readable(() => parts?.transaction(index))
+    if (parts === undefined || blockHash === undefined || transaction?.hashText !== hash) {
       throw new CorruptChainError(`transaction ${hash} is listed, but not in its block`)
     }
-    const blockNumber = decoded.block.header.number
-    return { transaction, blockNumber, blockHash: decoded.hash, index }
+    return { mined: { transaction, blockNumber, blockHash, index }, parts }
   }
 
   receipt(hash: HashText): MinedReceipt | undefined {
-    const mined = this.transaction(hash)
-    if (mined === undefined) return undefined
-    const receipt = this.block(mined.blockNumber)?.receipts[mined.index]
+    const found = this.#find(hash)
+    if (found === undefined) return undefined
+    const { mined, parts } = found
+    const receipt = readable(() => parts.receipt(mined.index))
     const sender = mined.transaction.sender(this.#suite)
     if (receipt === undefined || sender === undefined) {
       throw new CorruptChainError(`transaction ${hash} has no receipt`)
@@ -427,10 +456,38 @@ class TableBlockStore implements BlockStore {
   }
 
   #decode(text: ByteText): DecodedBlock {
-    try {
-      return decodeBlock(textToBytes(text), this.#suite)
-    } catch (error) {
-      throw new CorruptChainError(`a block cannot be read (${messageOf(error)})`, error)
-    }
+    return readable(() => decodeBlock(textToBytes(text), this.#suite))
+  }
+
+  #bytesOf(number: number): BlockBytes | undefined {
+    const hash = this.hashOf(number)
+    const known = hash && (this.#wholes.get(number) ?? this.#openBlock?.(toHex(hash)))
+    const text = known === undefined ? this.#encoded(number) : undefined
+    if (text === undefined) return known
+    const whole = readable(() => wholeBlockBytes(textToBytes(text)))
+    this.#wholes.set(number, whole)
+    return whole
+  }
+
+  #signedHeader(number: number): SignedHeader | undefined {
+    const known = this.#blocks.get(number)
+    if (known !== undefined) return known.block
+    const hash = number < this.#first ? undefined : this.hashOf(number)
+    return (hash && this.#listedHeader(toHex(hash))) ?? this.#decoded(number)?.block
+  }
+
+  #listedHeader(hash: HashText): SignedHeader | undefined {
+    const row = this.#row(Name.hashToHeader, hash)
+    return row && readable(() => headerInRow(row, fromHex(hash), this.#suite))
+  }
+}
+
+/** Reports bytes that are no block as a damaged chain. A failure of the storage keeps its own error. */
+function readable<T>(decode: () => T): T {
+  try {
+    return decode()
+  } catch (error) {
+    if (isBcosError(error) && error.code.startsWith('STORAGE_')) throw error
+    throw new CorruptChainError(`a block cannot be read (${messageOf(error)})`, error)
   }
 }

@@ -31,10 +31,11 @@ export async function openExecution(
   { settings, parts, components }: GroupContext,
   {
     storage,
+    database,
     lanes,
     prefetcher,
     votes,
-  }: Pick<StartedStorage, 'storage' | 'lanes' | 'prefetcher' | 'votes'>,
+  }: Pick<StartedStorage, 'storage' | 'database' | 'lanes' | 'prefetcher' | 'votes'>,
 ): Promise<Execution> {
   const { genesis, config, dataFolder } = settings
   const { self, suite, contracts, encryption, signatures, logger } = components
@@ -43,6 +44,7 @@ export async function openExecution(
     suite,
     storage,
     readStorage: prefetcher?.tablesOn(storage),
+    openBlock: database.openBlock?.bind(database),
     genesis,
     parallel: lanes && { pool: lanes, ...laneClocks() },
     isWithoutPlan: config.execution.isWithoutPlan === true,

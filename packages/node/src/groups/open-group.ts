@@ -53,7 +53,7 @@ async function wireGroup(context: GroupContext, resources: Startable[]): Promise
   const { storage, database, lanes, prefetcher, votes, knownBlock } = data
 
   // Execution: the stored blocks, and the executor of the next block.
-  const execution = await openExecution(context, { storage, lanes, prefetcher, votes })
+  const execution = await openExecution(context, { storage, database, lanes, prefetcher, votes })
   const { chain, executor, times, inspected, batching } = execution
   const voting = await startVoting(context, { chain, votes, knownBlock })
   const calls = openGroupCalls(context, { chain, executor, inspected })

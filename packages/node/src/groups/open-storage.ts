@@ -20,7 +20,12 @@ import type { Startable } from '@bcos-ts/common'
 import type { VoteStore } from '@bcos-ts/consensus'
 import { BLOCK_LIMIT_WINDOW, SystemTableName } from '@bcos-ts/protocol/internal'
 import { cellsOf, withCells } from '@bcos-ts/protocol/internal/cells'
-import type { GroupService, StorageEngine, TableStorage } from '@bcos-ts/protocol/ports'
+import type {
+  EngineStorage,
+  GroupService,
+  StorageEngine,
+  TableStorage,
+} from '@bcos-ts/protocol/ports'
 import { type StorageWithHistory, withHistory } from '@bcos-ts/storage-crud/history'
 import { type CacheCounts, cachedStorage, RowPrefetcher } from '@bcos-ts/storage-crud/internal'
 import { archivedStorage } from '@bcos-ts/storage-crud/internal/archive'
@@ -37,7 +42,7 @@ export interface OpenStorage {
   readonly lock: readonly Startable[]
   readonly storage: StorageWithHistory
   /** The rows as the database has them, without cache and archive. */
-  readonly database: Pick<TableStorage, 'select'>
+  readonly database: Pick<EngineStorage, 'select' | 'openBlock'>
   readonly votes: VoteStore & Startable
   /** The highest block that it ever had, after its start; `undefined` for a new one. */
   readonly readKnownBlock: () => number | undefined

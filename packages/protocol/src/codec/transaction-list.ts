@@ -39,7 +39,7 @@ export function splitTransactionList(
   bytes: Uint8Array,
   countMax: number = COUNT_MAX,
 ): Uint8Array[] {
-  const { raws, lengths } = locate(bytes, countMax)
+  const { raws, lengths } = locateTransactions(bytes, countMax)
   let at = 0
   return Array.from(lengths, (length) => raws.subarray(at, (at += length)))
 }
@@ -50,10 +50,14 @@ export function openTransactionList(
   suite: CryptoSuite,
   countMax: number,
 ): TransactionBatch {
-  return new TransactionBatch(locate(bytes, countMax), suite)
+  return new TransactionBatch(locateTransactions(bytes, countMax), suite)
 }
 
-function locate(bytes: Uint8Array, countMax: number): { raws: Uint8Array; lengths: Uint32Array } {
+/** The encodings of a list, one after the other, and their lengths. Throws `PROTOCOL_INVALID_BLOCK`. */
+export function locateTransactions(
+  bytes: Uint8Array,
+  countMax: number = COUNT_MAX,
+): { raws: Uint8Array; lengths: Uint32Array } {
   bytes = bytesArgument(bytes, 'bytes')
   if (bytes.length === 0) return { raws: bytes, lengths: new Uint32Array(0) }
   const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.length)
@@ -84,7 +88,7 @@ function locate(bytes: Uint8Array, countMax: number): { raws: Uint8Array; length
 
 /** Reads the list of a block or a gossip packet, without a copy of the bytes. It verifies no signature. */
 export function decodeTransactionList(bytes: Uint8Array, suite: CryptoSuite): Transaction[] {
-  const { raws, lengths } = locate(bytes, COUNT_MAX)
+  const { raws, lengths } = locateTransactions(bytes)
   const transactions: Transaction[] = []
   for (let at = 0; transactions.length < lengths.length;) {
     const some = lengths.subarray(transactions.length, transactions.length + HASHED_TOGETHER)

@@ -17,3 +17,5 @@ export {
   unpackTransactions,
 } from '../transaction-batch.ts'
 export { merkleRootOfDigests } from '../merkle.ts'
+export * from '../codec/block-parts.ts'
+export { merkleProofOfDigests } from '../merkle.ts'

@@ -1,4 +1,5 @@
 import type { Block, BlockHeader, BlockSignature } from '../block.ts'
+import type { BlockParts } from '../codec/block-parts.ts'
 import type { Address, HashText, NodeId } from '../primitives.ts'
 import type { Receipt } from '../receipt.ts'
 import type { Transaction } from '../transaction.ts'
@@ -78,6 +79,8 @@ export interface BlockStore extends ChainHead {
   numberOf(hash: HashText): number | undefined
   /** With transactions and receipts. */
   block(number: number): Block | undefined
+  /** Single transactions and receipts of a block, at a cost that does not grow with the block. Use the result at once. */
+  parts(number: number): BlockParts | undefined
   /** The encoded block, as stored and as sent to synchronising nodes. */
   encodedBlock(number: number): Uint8Array | undefined
   transaction(hash: HashText): MinedTransaction | undefined

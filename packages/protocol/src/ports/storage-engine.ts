@@ -1,4 +1,5 @@
 import type { ByteText, Logger, Startable } from '@bcos-ts/common'
+import type { BlockBytes } from '../codec/block-parts.ts'
 import type { RowsOfKey, StorageSnapshot, TableStorage } from './table-storage.ts'
 
 /** Encrypts entries. `createEntryCipher` of `@bcos-ts/crypto/entry-cipher` creates one. */
@@ -57,6 +58,8 @@ export interface CarriedVotes {
 export interface EngineStorage extends TableStorage {
   /** The highest block that was ever committed, if it can be higher than the committed one after a loss. */
   knownBlock?(): number | undefined
+  /** The block with a hash, if the storage can read ranges of it. Otherwise the node selects its row. It can change in any release. */
+  openBlock?(hash: string): BlockBytes | undefined
   /** Of a storage that keeps the votes of the node too. Has the form of `VoteStore` of `@bcos-ts/consensus`. */
   readonly votes?: {
     persist(record: Uint8Array): Promise<void>

@@ -1,7 +1,9 @@
 import { to0x } from '@bcos-ts/common'
-import { type Block, sortNodeIds } from '@bcos-ts/protocol/internal'
+import { type Block, type CryptoSuite, sortNodeIds } from '@bcos-ts/protocol/internal'
+import { type BlockParts, recoverSendersNow } from '@bcos-ts/protocol/internal/codecs'
 import { ETHEREUM_CHAIN_ID_KEY, GAS_PRICE_KEY } from '@bcos-ts/protocol/internal/ethereum'
 import { OWNER_KEY } from '@bcos-ts/protocol/internal/groups'
+import type { JsonObject } from '@bcos-ts/protocol/internal/json'
 /**
  * Methods about a group and its blocks (protocol/json-rpc §6, §11).
  * @module
@@ -51,6 +53,27 @@ export function blockAt(
   const hash = chain.hashOf(number)
   if (block === undefined || hash === undefined) throw new RpcError('RPC_BLOCK_NUMBER_NOT_FOUND')
   return { block, hash }
+}
+
+/** The same for single transactions and receipts. */
+export function partsAt(
+  chain: BlockStore,
+  number: number,
+): { readonly parts: BlockParts; readonly hash: Uint8Array } {
+  const [parts, hash] = [chain.parts(number), chain.hashOf(number)]
+  if (parts === undefined || hash === undefined) throw new RpcError('RPC_BLOCK_NUMBER_NOT_FOUND')
+  return { parts, hash }
+}
+
+function wholeBlock(chain: BlockStore, number: number, suite: CryptoSuite): JsonObject {
+  const { block, hash } = blockAt(chain, number)
+  recoverSendersNow(block.transactions, suite)
+  return fullBlockView(block, hash, suite)
+}
+
+function blockWithHashes(chain: BlockStore, number: number): JsonObject {
+  const { parts, hash } = partsAt(chain, number)
+  return blockView(chain.header(number)!, hash, parts.transactionHashes())
 }
 
 function header(chain: BlockStore, number: number, withSignatures: boolean) {
@@ -120,15 +143,15 @@ export const getBlockByNumber: Method = method(
   ['i', 's', 'b'],
   (call, [groupId, number, isFull]) => {
     const { chain } = memberGroupOf(call, groupId)
-    const { block, hash } = blockAt(chain, existingNumber(chain, number))
-    return isFull ? fullBlockView(block, hash, call.suite) : blockView(block, hash)
+    const found = existingNumber(chain, number)
+    return isFull ? wholeBlock(chain, found, call.suite) : blockWithHashes(chain, found)
   },
 )
 
 export const getBlockByHash: Method = method(['i', 's', 'b'], (call, [groupId, text, isFull]) => {
   const { chain } = memberGroupOf(call, groupId)
-  const { block, hash } = blockAt(chain, numberOfHash(chain, text))
-  return isFull ? fullBlockView(block, hash, call.suite) : blockView(block, hash)
+  const found = numberOfHash(chain, text)
+  return isFull ? wholeBlock(chain, found, call.suite) : blockWithHashes(chain, found)
 })
 
 export const getBlockHeaderByNumber: Method = method(

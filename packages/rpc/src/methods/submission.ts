@@ -1,7 +1,3 @@
-/**
- * The checks of one 2.x transaction of a client, its answer, and its pushed receipt (protocol/pushes §1).
- * @module
- */
 import { decodeAnyTransaction } from '@bcos-ts/protocol/ethereum'
 import {
   type CryptoSuite,
@@ -9,6 +5,11 @@ import {
   TransactionStatus,
   ZERO_ADDRESS,
 } from '@bcos-ts/protocol/internal'
+/**
+ * The checks of one 2.x transaction of a client, its answer, and its pushed receipt (protocol/pushes §1).
+ * @module
+ */
+import { partsOfBlock } from '@bcos-ts/protocol/internal/codecs'
 import type {
   ImportResult,
   MinedReceipt,
@@ -24,7 +25,7 @@ import {
   type SubmissionRequest,
 } from '../method.ts'
 import { parseBytes } from '../params.ts'
-import { receiptProof, transactionProof } from '../views/proof.ts'
+import { proofView } from '../views/proof.ts'
 import { receiptText } from '../views/receipt-bytes.ts'
 import { receiptView, refusalView } from '../views/receipt.ts'
 import { assertTimeUnitsFit } from './time-units.ts'
@@ -83,10 +84,11 @@ function push(call: Call, outcome: SubmissionOutcome, withProofs: boolean): void
   const mined = minedOf(outcome, suite)
   // Older chains have no proofs.
   if (withProofs && rules?.hasHashTrees !== false) {
+    const parts = partsOfBlock(block, suite, rules)
     caller.onReceipt?.({
       ...receiptView(mined),
-      receiptProof: receiptProof(block, index, call),
-      txProof: transactionProof(block, index, suite),
+      receiptProof: proofView(parts.receiptHashes(), index, suite),
+      txProof: proofView(parts.transactionHashes(), index, suite),
     })
   } else if (caller.onReceiptText === undefined) caller.onReceipt?.(receiptView(mined))
   else caller.onReceiptText(receiptText(mined))

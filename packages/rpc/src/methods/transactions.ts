@@ -1,6 +1,7 @@
 import { deflateSync } from 'node:zlib'
-import { to0x, utf8 } from '@bcos-ts/common'
+import { to0x } from '@bcos-ts/common'
 import { ZERO_ADDRESS } from '@bcos-ts/protocol/internal'
+import { partsOfBlock, recoverSendersNow } from '@bcos-ts/protocol/internal/codecs'
 import { compactJson, type JsonObject, type JsonValue } from '@bcos-ts/protocol/internal/json'
 /**
  * Transactions and receipts of the chain, and pending transactions (protocol/json-rpc §11–14.8).
@@ -20,14 +21,11 @@ import {
 } from '../method.ts'
 import { parseHash, parseIndex } from '../params.ts'
 import { quantity } from '../views/format.ts'
-import { receiptProof, transactionProof } from '../views/proof.ts'
+import { proofView } from '../views/proof.ts'
 import { batchReceiptView, receiptView } from '../views/receipt.ts'
 import { minedTransactionView, transactionView } from '../views/transaction.ts'
 import { implement } from './added.ts'
-import { blockAt, existingNumber, numberOfHash } from './chain.ts'
-
-/** Number of bytes converted to base64 per step, because the number of function arguments is limited. */
-const BASE64_CHUNK = 3 * 4096
+import { blockAt, existingNumber, numberOfHash, partsAt } from './chain.ts'
 
 function transactionAt(
   call: Call,
@@ -35,9 +33,9 @@ function transactionAt(
   number: number,
   indexText: string,
 ): JsonObject {
-  const { block, hash } = blockAt(chain, number)
+  const { parts, hash } = partsAt(chain, number)
   const index = parseIndex(indexText)
-  const transaction = block.transactions[index]
+  const transaction = parts.transaction(index)
   if (transaction === undefined) throw new RpcError('RPC_TRANSACTION_INDEX_RANGE')
   const mined = { transaction, index, blockNumber: number, blockHash: hash }
   return minedTransactionView(mined, call.suite)
@@ -81,10 +79,10 @@ export const getTransactionByHashWithProof: Method = method(['i', 's'], (call, [
   const { chain } = memberGroupOf(call, groupId)
   const mined = chain.transaction(parseHash(hash))
   if (mined === undefined) return null
-  const { block } = blockAt(chain, mined.blockNumber)
+  const { parts } = partsAt(chain, mined.blockNumber)
   return {
     transaction: minedTransactionView(mined, call.suite),
-    txProof: transactionProof(block, mined.index, call.suite),
+    txProof: proofView(parts.transactionHashes(), mined.index, call.suite),
   }
 })
 
@@ -95,9 +93,9 @@ export const getTransactionReceiptByHashWithProof: Method = method(
     const { chain } = memberGroupOf(call, groupId)
     const mined = chain.receipt(parseHash(hash))
     if (mined === undefined) return null
-    const { block } = blockAt(chain, mined.blockNumber)
+    const { parts } = partsAt(chain, mined.blockNumber)
     return {
-      receiptProof: receiptProof(block, mined.index, call),
+      receiptProof: proofView(parts.receiptHashes(), mined.index, call.suite),
       transactionReceipt: receiptView(mined),
     }
   },
@@ -119,43 +117,56 @@ interface Range {
   readonly isCompressed: boolean
 }
 
-function batchReceipts(call: Call, group: GroupService, number: number, range: Range): JsonValue {
-  const { block, hash } = blockAt(group.chain, number)
+/** A client that reads a whole block mostly asks for its transactions too, so that block is decoded once for both. */
+const WHOLE_BLOCK_SHARE = 0.5
+
+function batchReceipts(
+  call: Call,
+  { chain }: GroupService,
+  number: number,
+  range: Range,
+): JsonValue {
+  const { parts: stored, hash } = partsAt(chain, number)
   const from = parseIndex(range.from)
-  const total = block.receipts.length
+  const total = stored.count
   if (from >= total) {
     throw new RpcError(
       'RPC_RECEIPT_INDEX_RANGE',
       `start index out of range, the number of receipt is ${total}`,
     )
   }
-  const count = range.count === '-1' ? total : parseIndex(range.count)
-  const receipts = block.receipts.slice(from, from + count).map((receipt, offset) => {
+  const count = Math.min(total - from, range.count === '-1' ? total : parseIndex(range.count))
+  const isMost = count > WHOLE_BLOCK_SHARE * total
+  const parts = isMost ? partsOfBlock(blockAt(chain, number).block, call.suite, call.rules) : stored
+  const transactions = Array.from({ length: count }, (_, offset) =>
+    parts.transaction(from + offset)!,
+  )
+  recoverSendersNow(transactions, call.suite)
+  const receipts = transactions.map((transaction, offset) => {
     const index = from + offset
-    const transaction = block.transactions[index]
-    if (transaction === undefined) throw new RpcError('RPC_TRANSACTION_INDEX_RANGE')
+    const receipt = parts.receipt(index)
+    if (receipt === undefined) throw new RpcError('RPC_RECEIPT_INDEX_RANGE')
     const sender = transaction.sender(call.suite) ?? ZERO_ADDRESS
-    const place = { index, blockNumber: number, blockHash: hash }
-    return batchReceiptView({ transaction, receipt, sender, ...place })
+    return batchReceiptView({
+      transaction,
+      receipt,
+      sender,
+      index,
+      blockNumber: number,
+      blockHash: hash,
+    })
   })
   const answer: JsonObject = {
     blockInfo: {
       blockHash: to0x(hash),
       blockNumber: quantity(number),
-      receiptRoot: to0x(block.header.receiptsRoot),
+      receiptRoot: to0x(chain.header(number)!.receiptsRoot),
       receiptsCount: quantity(total),
     },
     transactionReceipts: count === 0 ? undefined : receipts,
   }
-  return range.isCompressed ? base64(deflateSync(utf8(compactJson(answer)))) : answer
-}
-
-function base64(bytes: Uint8Array): string {
-  let text = ''
-  for (let at = 0; at < bytes.length; at += BASE64_CHUNK) {
-    text += btoa(String.fromCharCode(...bytes.subarray(at, at + BASE64_CHUNK)))
-  }
-  return text
+  // The fastest level makes a tenth more bytes in a third of the time.
+  return range.isCompressed ? deflateSync(compactJson(answer), { level: 1 }).toBase64() : answer
 }
 
 export const getBatchReceiptsByBlockNumberAndRange: Method = method(

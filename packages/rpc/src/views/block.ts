@@ -1,4 +1,4 @@
-import { to0x } from '@bcos-ts/common'
+import { to0x, toHex } from '@bcos-ts/common'
 import type { Block, BlockHeader, BlockSignature, CryptoSuite } from '@bcos-ts/protocol'
 import type { JsonObject, JsonValue } from '@bcos-ts/protocol/internal/json'
 import { quantity } from './format.ts'
@@ -44,11 +44,15 @@ export function headerView(
 }
 
 /** A block with the hashes of its transactions. Its number is a quantity. */
-export function blockView(block: Block, hash: Uint8Array): JsonObject {
+export function blockView(header: BlockHeader, hash: Uint8Array, hashes: Uint8Array): JsonObject {
+  const digits = toHex(hashes)
   return {
-    ...headerMembers(block.header, hash),
-    number: quantity(block.header.number),
-    transactions: block.transactions.map((one) => `0x${one.hashText}`),
+    ...headerMembers(header, hash),
+    number: quantity(header.number),
+    transactions: Array.from(
+      { length: digits.length / 64 },
+      (_, at) => `0x${digits.slice(64 * at, 64 * (at + 1))}`,
+    ),
   }
 }
 

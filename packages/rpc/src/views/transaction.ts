@@ -17,10 +17,16 @@ function signatureView(signature: Uint8Array): JsonObject {
   }
 }
 
-/** A pending transaction. */
-export function transactionView(transaction: Transaction, suite: CryptoSuite): JsonObject {
+/** A pending transaction, or one with its place in the chain. The members are sorted, so the writer of JSON need not sort them. */
+export function transactionView(
+  transaction: Transaction,
+  suite: CryptoSuite,
+  place?: MinedTransaction,
+): JsonObject {
   return {
+    blockHash: place && to0x(place.blockHash),
     blockLimit: quantity(transaction.blockLimit),
+    blockNumber: place && quantity(place.blockNumber),
     chainId: quantity(transaction.chainId),
     extraData: to0x(transaction.extraData),
     from: addressText(transaction.sender(suite) ?? ZERO_ADDRESS),
@@ -33,16 +39,12 @@ export function transactionView(transaction: Transaction, suite: CryptoSuite): J
     raw: transaction.ethereum === undefined ? undefined : to0x(transaction.raw),
     signature: signatureView(transaction.signature),
     to: addressText(transaction.to ?? ZERO_ADDRESS),
+    transactionIndex: place && quantity(place.index),
     value: quantity(transaction.value),
   }
 }
 
 /** A transaction with its position in the chain. */
 export function minedTransactionView(mined: MinedTransaction, suite: CryptoSuite): JsonObject {
-  return {
-    ...transactionView(mined.transaction, suite),
-    blockHash: to0x(mined.blockHash),
-    blockNumber: quantity(mined.blockNumber),
-    transactionIndex: quantity(mined.index),
-  }
+  return transactionView(mined.transaction, suite, mined)
 }

@@ -23,6 +23,7 @@ import {
   type Receipt,
   ZERO_ADDRESS,
 } from '@bcos-ts/protocol/internal'
+import { type BlockParts, partsOfBlock } from '@bcos-ts/protocol/internal/codecs'
 import {
   type AccountTotals,
   type BlockCommitted,
@@ -225,6 +226,11 @@ export class ModelChain implements BlockStore {
 
   block(number: number): Block | undefined {
     return this.#find(number)?.block
+  }
+
+  parts(number: number): BlockParts | undefined {
+    const block = this.block(number)
+    return block && partsOfBlock(block, this.#init.suite)
   }
 
   header(number: number): BlockHeader | undefined {

@@ -3,8 +3,9 @@
  * compaction, and they would take most of its write buffer.
  * @module
  */
-import { brotliCompressSync, brotliDecompressSync, constants } from 'node:zlib'
-import { equalBytes, type Logger, silentLogger } from '@bcos-ts/common'
+import { brotliDecompressSync } from 'node:zlib'
+import { equalBytes, type Logger, LruMap, silentLogger } from '@bcos-ts/common/internal'
+import type { BlockBytes } from '@bcos-ts/protocol/internal/codecs'
 import type { ByteRange, ByteReader, ByteStore, ByteView, ByteWrite } from '@bcos-ts/protocol/ports'
 import type { StoreCipher } from '../bytes/encrypted-store.ts'
 import { asKey, asWrite } from '../bytes/store-arguments.ts'
@@ -12,6 +13,7 @@ import { DamagedDatabaseError } from '../errors.ts'
 import { BlockFolder, type Extent } from './block-folder.ts'
 import { type BlockRecord, BlockWriter, joined } from './block-writer.ts'
 import { filesOf, isBlockKey, isFileKey, recordOf, validPartOf, WITHOUT_BLOCKS } from './entries.ts'
+import { blockOf, cutIntoPieces, decodeLayout, openPiece, rangeOf } from './pieces.ts'
 
 /** Where large blocks are kept outside the database, and how. */
 export interface BlockFileStoreInit {
@@ -29,6 +31,8 @@ export interface BlockFileStoreInit {
 
 /** A byte store that keeps large blocks in append-only files beside its database. */
 export interface BlockFileStore extends ByteStore {
+  /** The block with a key, if it is stored in pieces. */
+  openBlock?(key: Uint8Array): BlockBytes | undefined
   /**
    * Copies the remaining blocks of files that contain replaced ones. `stop` removes these files, because views can read
    * them until then. Not during a write.
@@ -41,11 +45,8 @@ export interface BlockFileStore extends ByteStore {
 /** Smaller blocks stay in the database, where they need no second sync. About 45 transfers. */
 const FILED_FROM_BYTES = 32_768
 const FILE_BYTES_DEFAULT = 67_108_864
-/** Three times as fast as the fastest level of deflate, with a result of similar size. */
-const FAST = {
-  params: { [constants.BROTLI_PARAM_QUALITY]: 0, [constants.BROTLI_PARAM_LGWIN]: 16 },
-  chunkSize: 131_072,
-}
+/** Decompressed pieces that are kept, because a client often reads the receipts of a block one after the other. */
+const PIECES_KEPT = 32
 
 /**
  * A layer between the tables and a store with checksums or encryption. It moves the large blocks at the start of a batch to
@@ -61,6 +62,7 @@ class FiledBlocks implements BlockFileStore {
   readonly #init: BlockFileStoreInit
   readonly #folder: BlockFolder
   readonly #writer: BlockWriter
+  readonly #pieces = new LruMap<string, Uint8Array>(PIECES_KEPT)
   #checking = new AbortController()
 
   constructor(inner: ByteStore, init: BlockFileStoreInit) {
@@ -105,6 +107,7 @@ class FiledBlocks implements BlockFileStore {
 
   async stop(): Promise<void> {
     this.#checking.abort()
+    this.#pieces.clear()
     try {
       await this.#writer.stop()
     } finally {
@@ -153,7 +156,37 @@ class FiledBlocks implements BlockFileStore {
       if (present === undefined || equalBytes(present, value)) throw error
       return this.#resolved(key, present)
     }
-    return brotliDecompressSync(this.#init.cipher?.open(bytes).value ?? bytes)
+    const { cipher } = this.#init
+    if (record.layout.length === 0) return brotliDecompressSync(cipher?.open(bytes).value ?? bytes)
+    const layout = decodeLayout(record.layout)
+    const contentOf = (piece: number): Uint8Array => {
+      const { offset, length } = layout.pieces[piece]!
+      return openPiece(bytes.subarray(offset, offset + length), layout, cipher)
+    }
+    return rangeOf(layout, contentOf, 0, layout.valueBytes)
+  }
+
+  openBlock(key: Uint8Array): BlockBytes | undefined {
+    const value = this.#inner.get(key)
+    const record = value && recordOf(key, value)
+    if (record === undefined || record.layout.length === 0) return undefined
+    const { file } = record
+    const layout = decodeLayout(record.layout)
+    return blockOf(layout, (position) => {
+      const piece = layout.pieces[position]!
+      const offset = record.offset + piece.offset
+      const place = `${file} ${offset}`
+      let content = this.#pieces.get(place)
+      if (content === undefined) {
+        content = openPiece(
+          this.#folder.read({ ...piece, file, offset }),
+          layout,
+          this.#init.cipher,
+        )
+        this.#pieces.set(place, content)
+      }
+      return content
+    })
   }
 
   async write(batch: Iterable<ByteWrite>): Promise<void> {
@@ -177,8 +210,8 @@ class FiledBlocks implements BlockFileStore {
     if (block === undefined || block.length < FILED_FROM_BYTES) {
       return { key, value: block && new Uint8Array(block) }
     }
-    const value = brotliCompressSync(block, FAST)
-    return { key, record: this.#init.cipher?.seal({ name, value }) ?? value }
+    const { cipher } = this.#init
+    return { key, ...cutIntoPieces(block, (value) => cipher?.seal({ name: key, value }) ?? value) }
   }
 
   compact(): Promise<void> {

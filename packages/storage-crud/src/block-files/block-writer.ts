@@ -3,7 +3,7 @@ import { bytesToText, concatBytes } from '@bcos-ts/common'
 import type { ByteStore, ByteWrite } from '@bcos-ts/protocol/ports'
 import { reasonOf } from '../drivers/disk-refusal.ts'
 import { StorageWriteError } from '../errors.ts'
-import type { BlockFolder, Extent } from './block-folder.ts'
+import type { BlockFolder } from './block-folder.ts'
 import {
   BLOCK_RANGE,
   emptyFile,
@@ -15,6 +15,7 @@ import {
   lastFileEntry,
   recordEntry,
   recordOf,
+  type RecordPlace,
   removedFileEntry,
   validPartOf,
 } from './entries.ts'
@@ -23,6 +24,7 @@ import {
 export interface BlockRecord {
   readonly key: Uint8Array
   readonly record: Uint8Array
+  readonly layout: Uint8Array
 }
 
 export interface BlockWriterInit {
@@ -68,11 +70,11 @@ export class BlockWriter {
     let end = start
     const entries = first.map((one) => {
       if (!('record' in one)) return one
-      const { key, record } = one
+      const { key, record, layout } = one
       const place = { file, offset: end, length: record.length, check: crc32(record) }
       records.push(record)
       end += record.length
-      return recordEntry(key, place)
+      return recordEntry(key, place, layout)
     })
     const bytes = concatBytes(...records)
     if (isFull) entries.push(fullFileEntry(last))
@@ -128,7 +130,11 @@ export class BlockWriter {
       if (valid.file === last.file) {
         await store.write([fullFileEntry(last), lastFileEntry(emptyFile(last.file + 1))])
       }
-      const records = places.map(({ key, place }) => ({ key, record: folder.read(place) }))
+      const records = places.map(({ key, place }) => ({
+        key,
+        record: folder.read(place),
+        layout: place.layout,
+      }))
       const removal = [removedFileEntry(valid.file)]
       await (records.length === 0 ? store.write(removal) : this.write(records, removal))
       this.#unused.add(valid.file)
@@ -163,7 +169,7 @@ function freedBy(store: ByteStore, blocks: readonly ByteWrite[]): ReadonlyMap<nu
 
 interface UsedRecord {
   readonly key: Uint8Array
-  readonly place: Extent
+  readonly place: RecordPlace
 }
 
 /** By the number of their file. */

@@ -3,14 +3,16 @@
  *
  * | key | extent |
  * | --- | --- |
- * | that of a block | its record |
+ * | that of a block | its record. From format 6 on, the layout of its pieces follows; without one, it is one stream of Brotli |
  * | `file N` | the valid part of a full file |
  * | `last file` | the valid part of the file that grows |
  * | `file N freed` | as its length, the bytes of the records that were replaced |
  * @module
  */
+import { concatBytes, EMPTY_BYTES } from '@bcos-ts/common/internal'
 import { SystemTableName } from '@bcos-ts/protocol/internal'
 import type { ByteRange, ByteReader, ByteWrite } from '@bcos-ts/protocol/ports'
+import { ByteCursor } from '../bytes/byte-cursor.ts'
 import { FIRST_TABLE, placeBytes, rangeOfTable } from '../drivers/places.ts'
 import { decodeIntegers, RowEncoder } from '../drivers/row-codec.ts'
 import type { Extent } from './block-folder.ts'
@@ -43,9 +45,19 @@ export const isBlockKey = (key: Uint8Array): boolean => startsWith(key, BLOCKS)
 export const isFileKey = (key: Uint8Array): boolean =>
   startsWith(key, FILES) || startsWith(key, LAST_FILE)
 
+/** The extent of a record, and its encoded layout, which is empty in formats 4 and 5. */
+export interface RecordPlace extends Extent {
+  readonly layout: Uint8Array
+}
+
 /** The record to which an entry refers; `undefined` when the entry contains its value. */
-export function recordOf(key: Uint8Array, value: Uint8Array): Extent | undefined {
-  return value[0] === EXTENT && isBlockKey(key) ? decodeExtent(value) : undefined
+export function recordOf(key: Uint8Array, value: Uint8Array): RecordPlace | undefined {
+  if (value[0] !== EXTENT || !isBlockKey(key)) return undefined
+  const cursor = new ByteCursor(value, 1)
+  const [file = 0, offset = 0, length = 0, check = 0] = Array.from({ length: 4 }, () =>
+    cursor.varint(),
+  )
+  return { file, offset, length, check, layout: new Uint8Array(value.subarray(cursor.at)) }
 }
 
 export function lastFile(store: Pick<ByteReader, 'get'>): Extent {
@@ -78,9 +90,13 @@ export function filesOf(store: Pick<ByteReader, 'get'>): readonly Extent[] {
   return last.length > 0 ? [...files, last] : files
 }
 
-export const recordEntry = (key: Uint8Array, record: Extent): ByteWrite => ({
+export const recordEntry = (
+  key: Uint8Array,
+  record: Extent,
+  layout: Uint8Array = EMPTY_BYTES,
+): ByteWrite => ({
   key,
-  value: encodeExtent(record),
+  value: concatBytes(encodeExtent(record), layout),
 })
 
 export const fullFileEntry = (valid: Extent): ByteWrite => recordEntry(keyOfFile(valid.file), valid)
@@ -93,7 +109,7 @@ export const removedFileEntry = (file: number): ByteWrite => ({
 })
 
 function encodeExtent({ file, offset, length, check }: Extent): Uint8Array {
-  return encoder.encodeIntegers(EXTENT, file, offset, length, check).slice()
+  return encoder.encodeIntegers(EXTENT, file, offset, length, check)
 }
 
 function decodeExtent(value: Uint8Array): Extent {

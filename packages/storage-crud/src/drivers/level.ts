@@ -12,6 +12,8 @@ import {
   messageOf,
   silentLogger,
 } from '@bcos-ts/common/internal'
+import { SystemTableName } from '@bcos-ts/protocol/internal'
+import type { BlockBytes } from '@bcos-ts/protocol/internal/codecs'
 import type {
   ByteStore,
   RowsOfKey,
@@ -30,6 +32,7 @@ import { createOwningStore, type EmbeddedLibrary } from './embedded-store.ts'
 import { HeadFile } from './head-file.ts'
 import { withLayers } from './layers.ts'
 import { createLevelReader } from './level-reader.ts'
+import { placeBytes } from './places.ts'
 import { withWriterThread } from './writer-thread.ts'
 
 export { createLevelDraft, DraftBatch, type LevelDraft } from './level-draft.ts'
@@ -102,7 +105,7 @@ function embeddedEngine(library: EmbeddedLibrary): StorageEngine {
 /** Stored in the folder of the database. Both libraries ignore unknown files. */
 const HEAD_FILE = 'HEAD'
 /** See docs/reference/formats.md. Format 1 has no such file. */
-const FORMAT = 5
+const FORMAT = 6
 
 class LevelTables extends ByteTables implements LevelStorage {
   readonly #path: string
@@ -175,6 +178,26 @@ class LevelTables extends ByteTables implements LevelStorage {
   override select(table: string, key: ByteText): readonly StoredRow[] {
     try {
       return super.select(table, key)
+    } catch (error) {
+      if (isBcosError(error, 'STORAGE_CORRUPT')) this.#report(table, error)
+      throw error
+    }
+  }
+
+  openBlock(hash: string): BlockBytes | undefined {
+    const table = SystemTableName.hashToBlock
+    const block = this.#reporting(table, () => this.#layers.openBlock?.(placeBytes(table, hash)))
+    return (
+      block && {
+        ...block,
+        slice: (from, to) => this.#reporting(table, () => block.slice(from, to)),
+      }
+    )
+  }
+
+  #reporting<T>(table: string, read: () => T): T {
+    try {
+      return read()
     } catch (error) {
       if (isBcosError(error, 'STORAGE_CORRUPT')) this.#report(table, error)
       throw error

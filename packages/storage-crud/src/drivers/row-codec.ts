@@ -50,6 +50,11 @@ export class RowEncoder {
 
   /** Valid until the next call. */
   encodeIntegers(...values: readonly number[]): Uint8Array {
+    return this.encodeList(values)
+  }
+
+  /** The same for more numbers than a call takes. */
+  encodeList(values: readonly number[]): Uint8Array {
     this.clear()
     for (const value of values) this.#out.integer(value)
     return this.appended()
@@ -121,6 +126,17 @@ export function writeBlockRow(out: ByteWriter, block: BlockWrite, blockNumber: n
   })
   out.text('hash')
   out.text(block.hash)
+}
+
+/** Where the field `value` is in the value of a key with one row. Throws a RangeError for any other value. */
+export function blockInRow(value: Uint8Array): { readonly at: number; readonly length: number } {
+  if (blockOfOnlyRow(value) === Infinity) throw new RangeError('it is not one row')
+  const cursor = new ByteCursor(value, 2)
+  const [, , isRemoved] = Array.from({ length: 4 }, () => cursor.varint())
+  if (isRemoved !== 0) throw new RangeError('the row is removed')
+  while (bytesToText(cursor.slice()) !== 'value') cursor.slice()
+  const length = cursor.varint()
+  return { at: cursor.skip(length), length }
 }
 
 /** The first numbers of a value. Throws a RangeError when there are fewer. */

@@ -190,6 +190,10 @@ export class SharedChain implements BlockStore, Startable {
     return this.#upTo(number).block(number)
   }
 
+  parts(number: number): ReturnType<BlockStore['parts']> {
+    return this.#upTo(number).parts(number)
+  }
+
   encodedBlock(number: number): Uint8Array | undefined {
     return this.#upTo(number).encodedBlock(number)
   }

@@ -1,0 +1,148 @@
+/**
+ * Reads single transactions and receipts of a stored block, so that a read costs what it returns, and not the whole block.
+ * @module
+ */
+import type { CryptoSuite } from '@bcos-ts/common/crypto'
+import type { Block } from '../block.ts'
+import { InvalidBlockError } from '../errors.ts'
+import { hashAdjacent, hashEach } from '../hash-each.ts'
+import type { Receipt } from '../receipt.ts'
+import { hashesOf, TransactionBatch } from '../transaction-batch.ts'
+import type { Transaction } from '../transaction.ts'
+import { DEFAULT_RULES, type VersionRules } from '../version.ts'
+import { decodeReceipt, writeReceipt } from './receipt.ts'
+import { endOfItem, payloadOfItem, RlpCursor } from './rlp-cursor.ts'
+import { decodeList } from './rlp.ts'
+import { countTransactionList, locateTransactions } from './transaction-list.ts'
+
+/** The transactions and receipts of one block. A position outside of the block gives `undefined`. */
+export interface BlockParts {
+  readonly count: number
+  transaction(index: number): Transaction | undefined
+  receipt(index: number): Receipt | undefined
+  /** 32 bytes for each transaction. */
+  transactionHashes(): Uint8Array
+  /** 32 bytes for each receipt. */
+  receiptHashes(): Uint8Array
+}
+
+/** An encoded block, of which a storage may read and decompress only the ranges that are asked for. */
+export interface BlockBytes {
+  readonly length: number
+  /** The result of {@link receiptMarksOf}. */
+  readonly marks: readonly number[]
+  slice(from: number, to: number): Uint8Array
+}
+
+/** Receipts from one mark to the next. Stored marks depend on it, so it never changes. */
+const RECEIPTS_OF_MARK = 32
+const ITEM_HEADER_BYTES_MAX = 9
+const WORD = 4
+
+/** Where every 32nd receipt of an encoded block begins. Receipts have no table of offsets. Throws `PROTOCOL_INVALID_RLP`. */
+export function receiptMarksOf(block: Uint8Array): readonly number[] {
+  const cursor = new RlpCursor()
+  cursor.enter(block, 0, block.length)
+  cursor.next()
+  cursor.descend()
+  for (let item = 0; item < 5; item++) cursor.next()
+  cursor.descend()
+  const marks: number[] = []
+  for (let index = 0; !cursor.isAtEnd; index++) {
+    cursor.next()
+    if (index % RECEIPTS_OF_MARK === 0) marks.push(cursor.start)
+  }
+  return marks
+}
+
+/** A block that is in memory as a whole. Throws `PROTOCOL_INVALID_RLP`. */
+export function wholeBlockBytes(block: Uint8Array): BlockBytes {
+  const slice = (from: number, to: number): Uint8Array => block.subarray(from, to)
+  return { length: block.length, marks: receiptMarksOf(block), slice }
+}
+
+/** The parts of a decoded block. */
+export function partsOfBlock(
+  { transactions, receipts }: Block,
+  suite: CryptoSuite,
+  rules: VersionRules = DEFAULT_RULES,
+): BlockParts {
+  return {
+    count: transactions.length,
+    transaction: (index) => transactions[index],
+    receipt: (index) => receipts[index],
+    transactionHashes: () => hashesOf(transactions),
+    receiptHashes: () =>
+      receiptHashes.getOrInsertComputed(receipts, () =>
+        hashEach(receipts, (one, into) => writeReceipt(into, one, rules), suite),
+      ),
+  }
+}
+
+/** A client that sends with proofs asks for one for each receipt of the latest block. */
+const receiptHashes = new WeakMap<readonly Receipt[], Uint8Array>()
+
+/** The parts of an encoded block. Its methods throw the errors of `decodeBlock`. */
+export class EncodedParts implements BlockParts {
+  readonly count: number
+  readonly #bytes: BlockBytes
+  readonly #suite: CryptoSuite
+  /** The list of transactions: a count, a table of offsets, and the encodings (protocol/blocks §3). */
+  readonly #list: { readonly from: number; readonly to: number }
+
+  constructor(bytes: BlockBytes, suite: CryptoSuite) {
+    this.#bytes = bytes
+    this.#suite = suite
+    const header = this.#itemAt(this.#itemAt(0).from)
+    const { from, to } = (this.#list = this.#itemAt(header.to))
+    this.count = countTransactionList(bytes.slice(from, Math.min(to, from + WORD)))
+  }
+
+  transaction(index: number): Transaction | undefined {
+    if (!this.#has(index)) return undefined
+    const { from, to } = this.#list
+    const table = this.#bytes.slice(from + WORD * (index + 1), from + WORD * (index + 3))
+    const offsets = new DataView(table.buffer, table.byteOffset, table.length)
+    const first = from + WORD * (this.count + 2)
+    const [start, end] = [first + offsets.getUint32(0, true), first + offsets.getUint32(WORD, true)]
+    if (start >= end || end > to)
+      throw new InvalidBlockError('transactions', `transaction ${index} is out of range`)
+    const raws = this.#bytes.slice(start, end)
+    return new TransactionBatch({ raws, lengths: Uint32Array.of(raws.length) }, this.#suite).decode(
+      0,
+    )
+  }
+
+  receipt(index: number): Receipt | undefined {
+    let at = this.#has(index) ? this.#bytes.marks[Math.floor(index / RECEIPTS_OF_MARK)] : undefined
+    if (at === undefined) return undefined
+    for (let skipped = index % RECEIPTS_OF_MARK; skipped > 0; skipped--) at = this.#itemAt(at).to
+    return decodeReceipt(decodeList(this.#bytes.slice(at, this.#itemAt(at).to)))
+  }
+
+  transactionHashes(): Uint8Array {
+    const { raws, lengths } = locateTransactions(this.#bytes.slice(this.#list.from, this.#list.to))
+    return hashAdjacent(raws, lengths, this.#suite)
+  }
+
+  receiptHashes(): Uint8Array {
+    const { length, marks } = this.#bytes
+    const receipts = this.#bytes.slice(marks[0] ?? length, length)
+    let at = 0
+    const lengths = new Uint32Array(this.count).map(() => -at + (at = endOfItem(receipts, at)))
+    return hashAdjacent(receipts, lengths, this.#suite)
+  }
+
+  #has(index: number): boolean {
+    return Number.isInteger(index) && index >= 0 && index < this.count
+  }
+
+  /** The range of the content of the RLP item at a position. */
+  #itemAt(at: number): { readonly from: number; readonly to: number } {
+    const { length } = this.#bytes
+    const head = this.#bytes.slice(at, Math.min(length, at + ITEM_HEADER_BYTES_MAX))
+    const to = at + endOfItem(head, 0)
+    if (head.length === 0 || to > length) throw new InvalidBlockError('block', 'it is truncated')
+    return { from: at + payloadOfItem(head, 0), to }
+  }
+}
