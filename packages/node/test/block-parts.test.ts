@@ -70,6 +70,12 @@ function expectParts(
     expect(hashReceipt(mined.receipt, suite)).toEqual(hashReceipt(receipts[index]!, suite))
   }
   const parts = store.parts(number)!
+  const totals = { gas: 0, logs: 0 }
+  for (const [index, { gasUsed, logs }] of number === store.height() ? [] : receipts.entries()) {
+    expect(parts.totalsBefore(index)).toEqual(totals)
+    totals.gas += Number(gasUsed)
+    totals.logs += logs.length
+  }
   for (const outside of [-1, 0.5, transactions.length])
     expect([parts.transaction(outside), parts.receipt(outside)]).toEqual([undefined, undefined])
   expect(toHex(parts.transactionHashes())).toBe(transactions.map((one) => one.hashText).join(''))

@@ -10,8 +10,15 @@ import type { Receipt } from '../receipt.ts'
 import { hashesOf, TransactionBatch } from '../transaction-batch.ts'
 import type { Transaction } from '../transaction.ts'
 import { DEFAULT_RULES, type VersionRules } from '../version.ts'
+import {
+  gasOfReceipt,
+  logsOfReceipt,
+  type ReceiptMarks,
+  receiptMarksOf,
+  RECEIPTS_OF_MARK,
+} from './receipt-marks.ts'
 import { decodeReceipt, writeReceipt } from './receipt.ts'
-import { endOfItem, payloadOfItem, RlpCursor } from './rlp-cursor.ts'
+import { endOfItem, payloadOfItem } from './rlp-cursor.ts'
 import { decodeList } from './rlp.ts'
 import { countTransactionList, locateTransactions } from './transaction-list.ts'
 
@@ -20,6 +27,8 @@ export interface BlockParts {
   readonly count: number
   transaction(index: number): Transaction | undefined
   receipt(index: number): Receipt | undefined
+  /** The gas and the logs of the receipts before a position. `undefined` unless the block is stored and plain (`ReceiptMarks`). */
+  totalsBefore(index: number): { readonly gas: number; readonly logs: number } | undefined
   /** 32 bytes for each transaction. */
   transactionHashes(): Uint8Array
   /** 32 bytes for each receipt. */
@@ -29,31 +38,12 @@ export interface BlockParts {
 /** An encoded block, of which a storage may read and decompress only the ranges that are asked for. */
 export interface BlockBytes {
   readonly length: number
-  /** The result of {@link receiptMarksOf}. */
-  readonly marks: readonly number[]
+  readonly marks: ReceiptMarks
   slice(from: number, to: number): Uint8Array
 }
 
-/** Receipts from one mark to the next. Stored marks depend on it, so it never changes. */
-const RECEIPTS_OF_MARK = 32
 const ITEM_HEADER_BYTES_MAX = 9
 const WORD = 4
-
-/** Where every 32nd receipt of an encoded block begins. Receipts have no table of offsets. Throws `PROTOCOL_INVALID_RLP`. */
-export function receiptMarksOf(block: Uint8Array): readonly number[] {
-  const cursor = new RlpCursor()
-  cursor.enter(block, 0, block.length)
-  cursor.next()
-  cursor.descend()
-  for (let item = 0; item < 5; item++) cursor.next()
-  cursor.descend()
-  const marks: number[] = []
-  for (let index = 0; !cursor.isAtEnd; index++) {
-    cursor.next()
-    if (index % RECEIPTS_OF_MARK === 0) marks.push(cursor.start)
-  }
-  return marks
-}
 
 /** A block that is in memory as a whole. Throws `PROTOCOL_INVALID_RLP`. */
 export function wholeBlockBytes(block: Uint8Array): BlockBytes {
@@ -71,6 +61,7 @@ export function partsOfBlock(
     count: transactions.length,
     transaction: (index) => transactions[index],
     receipt: (index) => receipts[index],
+    totalsBefore: () => undefined,
     transactionHashes: () => hashesOf(transactions),
     receiptHashes: () =>
       receiptHashes.getOrInsertComputed(receipts, () =>
@@ -114,10 +105,30 @@ export class EncodedParts implements BlockParts {
   }
 
   receipt(index: number): Receipt | undefined {
-    let at = this.#has(index) ? this.#bytes.marks[Math.floor(index / RECEIPTS_OF_MARK)] : undefined
+    const at = this.#offsetOf(index)
     if (at === undefined) return undefined
-    for (let skipped = index % RECEIPTS_OF_MARK; skipped > 0; skipped--) at = this.#itemAt(at).to
     return decodeReceipt(decodeList(this.#bytes.slice(at, this.#itemAt(at).to)))
+  }
+
+  totalsBefore(index: number): { gas: number; logs: number } | undefined {
+    const mark = Math.floor(index / RECEIPTS_OF_MARK)
+    const { marks } = this.#bytes
+    let [gas, logs] = [marks.gas[mark], marks.logs[mark]]
+    const end = this.#offsetOf(index)
+    if (gas === undefined || logs === undefined || end === undefined) return undefined
+    const between = this.#bytes.slice(marks.offsets[mark]!, end)
+    for (let at = 0; at < between.length; at = endOfItem(between, at)) {
+      gas += gasOfReceipt(between, at)
+      logs += logsOfReceipt(between, at)
+    }
+    return { gas, logs }
+  }
+
+  #offsetOf(index: number): number | undefined {
+    let at = this.#bytes.marks.offsets[Math.floor(index / RECEIPTS_OF_MARK)]
+    if (at === undefined || !this.#has(index)) return undefined
+    for (let skipped = index % RECEIPTS_OF_MARK; skipped > 0; skipped--) at = this.#itemAt(at).to
+    return at
   }
 
   transactionHashes(): Uint8Array {
@@ -127,7 +138,7 @@ export class EncodedParts implements BlockParts {
 
   receiptHashes(): Uint8Array {
     const { length, marks } = this.#bytes
-    const receipts = this.#bytes.slice(marks[0] ?? length, length)
+    const receipts = this.#bytes.slice(marks.offsets[0] ?? length, length)
     let at = 0
     const lengths = new Uint32Array(this.count).map(() => -at + (at = endOfItem(receipts, at)))
     return hashAdjacent(receipts, lengths, this.#suite)

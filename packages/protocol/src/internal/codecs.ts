@@ -19,3 +19,4 @@ export {
 export { merkleRootOfDigests } from '../merkle.ts'
 export * from '../codec/block-parts.ts'
 export { merkleProofOfDigests } from '../merkle.ts'
+export { type ReceiptMarks, receiptMarksOf } from '../codec/receipt-marks.ts'

@@ -5,7 +5,11 @@
  */
 import { constants, crc32, zstdCompressSync, zstdDecompressSync } from 'node:zlib'
 import { concatBytes, isBcosError } from '@bcos-ts/common'
-import { type BlockBytes, receiptMarksOf } from '@bcos-ts/protocol/internal/codecs'
+import {
+  type BlockBytes,
+  type ReceiptMarks,
+  receiptMarksOf,
+} from '@bcos-ts/protocol/internal/codecs'
 import { ByteCursor } from '../bytes/byte-cursor.ts'
 import type { StoreCipher } from '../bytes/encrypted-store.ts'
 import { blockInRow, RowEncoder } from '../drivers/row-codec.ts'
@@ -29,7 +33,7 @@ export interface Layout {
   readonly block: {
     readonly at: number
     readonly length: number
-    readonly marks: readonly number[]
+    readonly marks: ReceiptMarks
   }
 }
 
@@ -47,10 +51,19 @@ export function cutIntoPieces(
     pieces.push(seal(zstdCompressSync(piece, { params, pledgedSrcSize: piece.length })))
   }
   const { at, length, marks } = blockIn(value)
-  const numbers = [value.length, PIECE_BYTES, at, length, marks.length]
-    .concat(marks.map((mark, index) => mark - (marks[index - 1] ?? 0)))
+  const numbers = [value.length, PIECE_BYTES, at, length]
+    .concat([marks.offsets, marks.gas, marks.logs].flatMap(stepsOf))
     .concat(pieces.flatMap((piece) => [piece.length, crc32(piece)]))
   return { record: concatBytes(...pieces), layout: encoder.encodeList(numbers).slice() }
+}
+
+/** Ascending numbers as their count and their differences, which are short. */
+const stepsOf = (numbers: readonly number[]): readonly number[] =>
+  [numbers.length].concat(numbers.map((one, index) => one - (numbers[index - 1] ?? 0)))
+
+function readSteps(cursor: ByteCursor): readonly number[] {
+  let sum = 0
+  return Array.from({ length: cursor.varint() }, () => (sum += cursor.varint()))
 }
 
 function blockIn(value: Uint8Array): Layout['block'] {
@@ -60,7 +73,7 @@ function blockIn(value: Uint8Array): Layout['block'] {
   } catch (error) {
     // A program may store anything in this table.
     if (!(error instanceof RangeError) && !isBcosError(error)) throw error
-    return { at: 0, length: 0, marks: [] }
+    return { at: 0, length: 0, marks: { offsets: [], gas: [], logs: [] } }
   }
 }
 
@@ -68,9 +81,8 @@ function blockIn(value: Uint8Array): Layout['block'] {
 export function decodeLayout(bytes: Uint8Array): Layout {
   const cursor = new ByteCursor(bytes)
   const [valueBytes, pieceBytes] = [cursor.varint(), cursor.varint()]
-  const [at, length, marks] = [cursor.varint(), cursor.varint(), [] as number[]]
-  for (let left = cursor.varint(); left > 0; left--)
-    marks.push((marks.at(-1) ?? 0) + cursor.varint())
+  const [at, length] = [cursor.varint(), cursor.varint()]
+  const marks = { offsets: readSteps(cursor), gas: readSteps(cursor), logs: readSteps(cursor) }
   const pieces: Piece[] = []
   for (let offset = 0; pieces.length * pieceBytes < valueBytes; offset += pieces.at(-1)!.length)
     pieces.push({ offset, length: cursor.varint(), check: cursor.varint() })
