@@ -42,7 +42,10 @@ export function textToBytes(text: ByteText): Uint8Array {
 }
 
 declare const TextEncoder: new () => { encode(text: string): Uint8Array }
-declare const TextDecoder: new () => { decode(bytes: Uint8Array): string }
+declare const TextDecoder: new (
+  label: 'utf-8',
+  options: { ignoreBOM: true },
+) => { decode(bytes: Uint8Array): string }
 
 let encoder: InstanceType<typeof TextEncoder> | undefined
 let decoder: InstanceType<typeof TextDecoder> | undefined
@@ -58,12 +61,18 @@ export function utf8(text: string): Uint8Array {
   return (encoder ??= new TextEncoder()).encode(text)
 }
 
-/** Text of UTF-8 bytes. Invalid sequences become U+FFFD. */
+/** Text of UTF-8 bytes, with every character: a leading U+FEFF stays. Invalid sequences become U+FFFD. */
 export function fromUtf8(bytes: Uint8Array): string {
   // The decoder also reads an ArrayBuffer and a DataView rightly.
   if (!(bytes instanceof Uint8Array) && !/Buffer$|^DataView$/.test(typeNameOf(bytes)))
     bytes = bytesArgument(bytes, 'bytes')
-  return (decoder ??= new TextDecoder()).decode(bytes)
+  return (decoder ??= new TextDecoder('utf-8', { ignoreBOM: true })).decode(bytes)
+}
+
+/** Text of a whole document in UTF-8, such as JSON or PEM. A leading U+FEFF is its byte-order mark, and is removed. */
+export function fromUtf8Document(bytes: Uint8Array): string {
+  const text = fromUtf8(bytes)
+  return text.startsWith('\uFEFF') ? text.slice(1) : text
 }
 
 /** Byte text with the UTF-8 bytes of text. */

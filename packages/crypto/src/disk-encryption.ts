@@ -9,7 +9,7 @@ import {
   bytesArgument,
   concatBytes,
   fromHex,
-  fromUtf8,
+  fromUtf8Document,
   isHex,
   textArgument,
   toHex,
@@ -89,8 +89,8 @@ export function encryptKeyFile(dataKey: DiskCipher, pem: string): string {
 
 /** The PEM text of an encrypted private key file. Throws `CRYPTO_CIPHER` or `CRYPTO_INVALID_PEM`. */
 export function decryptKeyFile(dataKey: DiskCipher, text: string): string {
-  return fromUtf8(
-    fromBase64(fromUtf8(dataKey.decrypt(hexBytes(textArgument(text, 'text').trim())))),
+  return fromUtf8Document(
+    fromBase64(fromUtf8Document(dataKey.decrypt(hexBytes(textArgument(text, 'text').trim())))),
   )
 }
 

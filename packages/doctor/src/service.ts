@@ -4,7 +4,7 @@
  */
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { join, resolve } from 'node:path'
-import { type Clock, fromUtf8, messageOf, recordOf } from '@bcos-ts/common/internal'
+import { type Clock, fromUtf8Document, messageOf, recordOf } from '@bcos-ts/common/internal'
 import { managedConsoleOf, linkOfConsole } from '@bcos-ts/provision/internal/autostart'
 import { readServiceStatus } from '@bcos-ts/provision/internal/service'
 import {
@@ -103,7 +103,9 @@ async function alertsIn(place: string): Promise<readonly unknown[]> {
   const file = join(place, LOGIN_NAMES.alerts)
   return existsSync(file)
     ? listOf(
-        recordOf(JSON.parse(fromUtf8(await unlockAndOpen(file, readFileSync(file)))))['alerts'],
+        recordOf(JSON.parse(fromUtf8Document(await unlockAndOpen(file, readFileSync(file)))))[
+          'alerts'
+        ],
       )
     : []
 }

@@ -23,7 +23,7 @@ export interface VrfClaim {
   readonly proof: string
 }
 
-/** Decodes a proof from call data. Its texts end at the first NUL; `undefined` when one is not UTF-8. */
+/** Decodes a proof from call data. Its texts end at the first NUL; `undefined` when one is not UTF-8, or begins with U+FEFF. */
 export function claimOf(texts: {
   readonly publicKey: ByteText
   readonly input: ByteText
@@ -39,6 +39,8 @@ export function claimOf(texts: {
 function ordinaryText(bytes: ByteText): string | undefined {
   const [whole = ''] = bytes.split('\0', 1)
   const text = textToUtf8(whole)
+  // Receipts of existing chains depend on the refusal of a leading U+FEFF.
+  if (text.startsWith('\uFEFF')) return undefined
   // The decoder replaces invalid UTF-8, so encoding the result again gives other bytes.
   return utf8ToText(text) === whole ? text : undefined
 }

@@ -5,7 +5,7 @@
 import { existsSync } from 'node:fs'
 import { mkdir } from 'node:fs/promises'
 import { basename, dirname, isAbsolute, join, resolve } from 'node:path'
-import { fromUtf8 } from '@bcos-ts/common/internal'
+import { fromUtf8Document } from '@bcos-ts/common/internal'
 import { makeFolder, replaceFile, setAside, syncFolderAsync } from '@bcos-ts/common/internal/files'
 import {
   MEMBER_FOLDER,
@@ -152,7 +152,7 @@ export async function restoreFiles(
   for (const { entry, file } of lost.toSorted((a, b) => rankOf(a) - rankOf(b))) {
     const stored = await backup.repository.readParts(entry.parts)
     // The stored bytes are kept if they have that text, because they may be in another encoding than UTF-8.
-    const isEdited = entry.path === MEMBER_FOLDER.config.path && config !== fromUtf8(stored)
+    const isEdited = entry.path === MEMBER_FOLDER.config.path && config !== fromUtf8Document(stored)
     const plain = isEdited ? (config ?? stored) : stored
     const isOfNode = configuredFiles(folder).some(({ path }) => path === entry.path)
     const bytes = isOfNode ? plain : await unlockAndSeal(file, plain)
@@ -204,7 +204,7 @@ export async function textIn(
 ): Promise<string | undefined> {
   const entry = index.files.find((one) => one.path === path)
   return entry && isIntact(entry.parts)
-    ? fromUtf8(await repository.readParts(entry.parts))
+    ? fromUtf8Document(await repository.readParts(entry.parts))
     : undefined
 }
 
@@ -216,7 +216,7 @@ export async function newestTextIn(backup: OpenBackup, path: string): Promise<st
   const { latest, repository } = backup
   const [part] = latest.files.find((one) => one.path === path)?.parts ?? []
   return part !== undefined && (await repository.isIntact(part))
-    ? fromUtf8(await repository.readPart(part))
+    ? fromUtf8Document(await repository.readPart(part))
     : textIn(backup, path)
 }
 
@@ -232,7 +232,9 @@ export async function nodeKeysIn({
   const entries = [...index.files, ...index.formerKeys].filter(
     ({ path, parts }) => /\/(?:gm)?node\.key$/.test(path) && isNodeKey(path) && isIntact(parts),
   )
-  return Promise.all(entries.map(async ({ parts }) => fromUtf8(await repository.readParts(parts))))
+  return Promise.all(
+    entries.map(async ({ parts }) => fromUtf8Document(await repository.readParts(parts))),
+  )
 }
 
 /**

@@ -21,7 +21,7 @@ import {
   type Clock,
   EMPTY_BYTES,
   every,
-  fromUtf8,
+  fromUtf8Document,
   type Logger,
   messageOf,
   type Metrics,
@@ -351,7 +351,7 @@ export class HttpServer implements Startable {
     if (place !== undefined) place.isBusy = true
     const parts = dispatchPartsOf(this.#rpc)
     const raw = parts && answerRawBody(body, caller, parts)
-    const answer = await (raw ?? this.#rpc.handle(fromUtf8(body), caller))
+    const answer = await (raw ?? this.#rpc.handle(fromUtf8Document(body), caller))
     if (place !== undefined) place.isBusy = false
     if (response.destroyed) return
     if (answer.length <= SHORT_ANSWER) respond(response, 200, answer)

@@ -4,7 +4,7 @@
  */
 import { once } from 'node:events'
 import { createServer, type IncomingMessage, type ServerResponse } from 'node:http'
-import { BcosError, fromUtf8, listenAdvice, messageOf } from '@bcos-ts/common/internal'
+import { BcosError, fromUtf8Document, listenAdvice, messageOf } from '@bcos-ts/common/internal'
 import { readBodyBytes } from './body-bytes.ts'
 
 /** Where a server listens, and its limits. */
@@ -141,7 +141,7 @@ export async function readBody(
   bytesMax: number,
 ): Promise<string | undefined> {
   const bytes = await readBodyBytes(request, bytesMax)
-  return bytes && fromUtf8(bytes)
+  return bytes && fromUtf8Document(bytes)
 }
 
 /** Answers with JSON, which clients must not cache. */

@@ -1,4 +1,4 @@
-import { fromUtf8, textOfFile } from '@bcos-ts/common/internal'
+import { fromUtf8Document, textOfFile } from '@bcos-ts/common/internal'
 import { readingIn } from './encoding.ts'
 import { NoPasswordError, UsageError } from './errors.ts'
 import { readBytes } from './files.ts'
@@ -70,7 +70,7 @@ export function formerReadingOf(password: string): string {
     }
   }
   const bytes = Array.from(password, (one) => bytesOf.get(one) ?? [one.charCodeAt(0)])
-  return fromUtf8(Uint8Array.from(bytes.flat()))
+  return fromUtf8Document(Uint8Array.from(bytes.flat()))
 }
 
 /** The password of an existing file, from `passwordFile` or the terminal. May be empty. */

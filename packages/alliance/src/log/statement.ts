@@ -5,7 +5,7 @@
  */
 import {
   concatBytes,
-  fromUtf8,
+  fromUtf8Document,
   isBcosError,
   parseJsonText,
   toHex,
@@ -145,7 +145,7 @@ function digestOf(body: Uint8Array, suite: CryptoSuite): Uint8Array {
 
 function jsonOf(body: Uint8Array): unknown {
   try {
-    return parseJsonText(fromUtf8(body), { depthMax: DEPTH_MAX })
+    return parseJsonText(fromUtf8Document(body), { depthMax: DEPTH_MAX })
   } catch (error) {
     if (!isBcosError(error)) throw error
     throw new InvalidStatementError(error.message)

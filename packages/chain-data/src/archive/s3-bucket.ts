@@ -8,7 +8,7 @@ import { join } from 'node:path'
 import { buffer } from 'node:stream/consumers'
 import {
   equalBytes,
-  fromUtf8,
+  fromUtf8Document,
   isBcosError,
   type Metrics,
   noMetrics,
@@ -90,7 +90,7 @@ export class S3Bucket implements Place {
       const query = { 'list-type': '2', prefix: prefix + start, ...next }
       const result = 'ListBucketResult'
       const { bytes } = await this.#client.send({ method: 'GET', role: 'reader', query, result })
-      const xml = elementsOf(fromUtf8(bytes))
+      const xml = elementsOf(fromUtf8Document(bytes))
       for (const key of textsOf(xml, 'Key')) names.push(key.slice(prefix.length))
       const isTruncated = textsOf(xml, 'IsTruncated')[0] === 'true'
       token = isTruncated ? this.#required(xml, 'NextContinuationToken') : undefined
@@ -139,7 +139,7 @@ export class S3Bucket implements Place {
     try {
       const query = { versions: '', prefix: key }
       const { bytes } = await this.#client.send({ method: 'GET', role: 'reader', query })
-      const versions = elementsOf(fromUtf8(bytes)).flatMap((one) =>
+      const versions = elementsOf(fromUtf8Document(bytes)).flatMap((one) =>
         one.name === 'Version' ? [one.children] : [],
       )
       for (const version of versions.filter((one) => textsOf(one, 'Key')[0] === key))
@@ -242,7 +242,7 @@ export class S3Bucket implements Place {
       headers: this.#address.encryption,
       result: 'UploadId',
     })
-    const uploadId = this.#required(elementsOf(fromUtf8(bytes)), 'UploadId')
+    const uploadId = this.#required(elementsOf(fromUtf8Document(bytes)), 'UploadId')
     try {
       let [list, number, sent] = ['', 0, 0]
       for await (const part of parts) {

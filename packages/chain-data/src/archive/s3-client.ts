@@ -6,7 +6,7 @@ import { createHash } from 'node:crypto'
 import { existsSync, readFileSync } from 'node:fs'
 import {
   Backoff,
-  fromUtf8,
+  fromUtf8Document,
   randomBelow,
   type Recorder,
   sleep,
@@ -161,10 +161,10 @@ export class S3Client {
         isTemporary: false,
         code: TOO_LARGE,
       }
-    const isComplete = result === undefined || hasResult(fromUtf8(bytes), result)
+    const isComplete = result === undefined || hasResult(fromUtf8Document(bytes), result)
     return response.ok && isComplete
       ? { headers: response.headers, bytes }
-      : failureOf(response, fromUtf8(bytes))
+      : failureOf(response, fromUtf8Document(bytes))
   }
 
   /** Each attempt gets a new signature, with the credentials of that moment. */

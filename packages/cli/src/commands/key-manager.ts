@@ -1,6 +1,6 @@
 import { appendFileSync } from 'node:fs'
 import { startKeyManager, SuperKeys } from '@bcos-ts/chain-data/internal/key-manager'
-import { fromUtf8, systemRandom, textOfFile, toHex } from '@bcos-ts/common/internal'
+import { fromUtf8Document, systemRandom, textOfFile, toHex } from '@bcos-ts/common/internal'
 import { isLoopback } from '@bcos-ts/provision/internal/organisation'
 import { readBytes, type Terminal, UsageError, writeNew } from '@bcos-ts/shell/internal'
 import { stopSignal } from '../stop-signal.ts'
@@ -81,7 +81,7 @@ function allowedClients({ host, allow }: KeyManagerOptions): readonly string[] |
 /** Always as UTF-8: with another reading of the same file, existing data keys would not open. */
 async function readSuperKey(file: string, terminal: Terminal): Promise<string> {
   const bytes = await readBytes(file)
-  const [key = ''] = fromUtf8(bytes).split(/\r?\n/)
+  const [key = ''] = fromUtf8Document(bytes).split(/\r?\n/)
   if (!textOfFile(bytes).startsWith(key)) {
     terminal.say(`warning: ${file} is not in UTF-8, so the super key is not the text that it shows`)
   }

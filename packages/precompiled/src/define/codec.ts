@@ -74,7 +74,7 @@ function listText(parameters: readonly AbiParameter[]): string {
   return `(${types.join(', ')})`
 }
 
-/** `decodeAbi` would replace invalid UTF-8 and drop a byte order mark, so that different texts would become equal. */
+/** `decodeAbi` would replace invalid UTF-8, so that different texts would become equal. */
 function withTextAsBytes({ name, type, components }: AbiParameter): AbiParameter {
   return {
     name,

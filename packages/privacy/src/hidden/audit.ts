@@ -1,7 +1,6 @@
 import {
   bytesArgument,
   bytesToBigInt,
-  concatBytes,
   equalBytes,
   fromHex,
   fromUtf8,
@@ -47,7 +46,7 @@ export function readHiddenPayment(
   const word = (index: number): Uint8Array => values.subarray(WORD * index, WORD * (index + 1))
   const [name, amounts] = [bytesAt(values, 0), bytesAt(values, 4 * WORD)]
   if (name === undefined || amounts?.length !== AMOUNTS_BYTES) return undefined
-  const asset = exactText(name)
+  const asset = fromUtf8(name)
   if (wanted !== undefined && asset !== wanted) return undefined
   const [from, to] = [to0x(word(1).subarray(12)), to0x(word(2).subarray(12))]
   return { asset, from, to, memo: to0x(word(3)), amount: readAmount(amounts, viewingKey, as) }
@@ -113,9 +112,4 @@ export function bytesAt(values: Uint8Array, head: number): Uint8Array | undefine
   const offset = numberAt(head)
   const end = offset + WORD + numberAt(offset)
   return end > values.length ? undefined : values.subarray(offset + WORD, end)
-}
-
-/** A decoder drops a leading byte-order mark, which would give a name the look of another one. */
-export function exactText(bytes: Uint8Array): string {
-  return fromUtf8(concatBytes(Uint8Array.of(0x20), bytes)).slice(1)
 }

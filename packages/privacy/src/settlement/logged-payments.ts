@@ -3,11 +3,11 @@
  * contract logs under its own address, and each of its events has another number of topics.
  * @module
  */
-import { bytesToBigInt, to0x } from '@bcos-ts/common'
+import { bytesToBigInt, fromUtf8, to0x } from '@bcos-ts/common/internal'
 import { decodeAbi } from '@bcos-ts/protocol/abi'
 import { AMOUNTS_BYTES, AT, creditFor, pointsOf } from '@bcos-ts/protocol/internal/hidden'
 import type { IndexedTransfer } from '@bcos-ts/protocol/internal/ports'
-import { bytesAt, exactText } from '../hidden/audit.ts'
+import { bytesAt } from '../hidden/audit.ts'
 import {
   bareAddress,
   bytesOf,
@@ -70,7 +70,7 @@ function is(log: Log | undefined, kind: keyof typeof TOPICS): boolean {
 function newerPayment({ data }: Log, event: number): LoggedPayment {
   const [asset, from, to, memo, offer, keys, amounts] = decodeAbi(PAYMENT, data)
   const payment = {
-    asset: exactText(bytesOf(asset)),
+    asset: fromUtf8(bytesOf(asset)),
     from: String(from),
     to: String(to),
     memo: String(memo),
@@ -89,7 +89,7 @@ function olderPayment(
   if (parties.some((word) => bytesToBigInt(word) === 0n)) return undefined
   const [from = '', to = ''] = parties.map((word) => to0x(word.subarray(12)))
   const [asset, memo] = decodeAbi(['bytes', 'bytes32'], log.data)
-  const payment = { asset: exactText(bytesOf(asset)), from, to, memo: String(memo) }
+  const payment = { asset: fromUtf8(bytesOf(asset)), from, to, memo: String(memo) }
   const next = logs[event + 1]
   if (next !== undefined && is(next, 'settlement')) {
     const amounts = bytesOf(decodeAbi(['bytes', 'bytes'], next.data)[1])

@@ -21,7 +21,6 @@ import { secp256k1 } from '@noble/curves/secp256k1.js'
 import { fastKeccak256, ownPointSums } from '../curve/engine.ts'
 import { BASE, POINT_BYTES, pointBytes, readPoint, times } from '../curve/points.ts'
 import { InvalidPrivacyInputError } from '../errors.ts'
-import { exactText } from '../hidden/audit.ts'
 import { SLOT, sumOf } from '../hidden/generators.ts'
 import { masked } from './key-ring.ts'
 import type { LoggedPayment } from './logged-payments.ts'
@@ -116,7 +115,7 @@ export class SealedReference {
 
   openWithSeed(seed: Uint8Array, parties: ReferenceParties): OpenedReference | undefined {
     const padded = withKeyStream(this.#from(this.readers.length), seed)
-    const opened = { text: exactText(padded.filter((byte) => byte !== FILLER)), seed }
+    const opened = { text: fromUtf8(padded.filter((byte) => byte !== FILLER)), seed }
     if (this.readers.length === 0 || opened.text.length > TEXT_LENGTH_MAX) return undefined
     try {
       return equalBytes(encrypt(opened, parties, this.readers), this.#bytes) ? opened : undefined

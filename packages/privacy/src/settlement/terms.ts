@@ -14,7 +14,6 @@ import {
 } from '@bcos-ts/common/internal'
 import { type AbiValue, decodeAbi, encodeAbi } from '@bcos-ts/protocol/abi'
 import { InvalidPrivacyInputError } from '../errors.ts'
-import { exactText } from '../hidden/audit.ts'
 
 const SIGNATURE = /^[\w$]{1,64}\(bytes32[\w,[\]]{0,128}\)$/
 const ARGUMENT_BYTES_MAX = 1024
@@ -80,7 +79,7 @@ function argumentsText(signature: string, args: Uint8Array): string {
         types.map((type) => type.replace('string', 'bytes')),
         args,
       ).map((value, at) =>
-        types[at] === 'string' ? quoted(exactText(fromHex(String(value)))) : String(value),
+        types[at] === 'string' ? quoted(fromUtf8(fromHex(String(value)))) : String(value),
       )
       return texts.slice(1).join(', ')
     }

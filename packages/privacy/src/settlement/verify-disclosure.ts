@@ -114,7 +114,7 @@ function claimOfRecord({ summary, suite }: ProvenCall, amount: bigint): Claim {
   const [name, owner, index] = decodeAbi(RECORD_ARGUMENTS, input.subarray(4)).map(String)
   const asset = fromUtf8(bytesOf(name))
   const context = encodeAbi(RECORD_ARGUMENTS, [utf8(asset), owner!, BigInt(index!)])
-  // The contract reads damaged arguments too, and a decoder drops a byte-order mark.
+  // The contract reads damaged arguments too, and the decoder replaces invalid UTF-8.
   if (!equalBytes(context, input.subarray(4)))
     throw invalid('its transaction has unusual arguments')
   const values = decodeAbi(PAYMENT_AT.outputs, fromHex(summary.output))

@@ -7,7 +7,7 @@ import {
   bytesArgument,
   concatBytes,
   equalBytes,
-  fromUtf8,
+  fromUtf8Document,
   recordOf,
   utf8,
 } from '@bcos-ts/common/internal'
@@ -43,7 +43,7 @@ export function decodeDescription(extraData: Uint8Array): ContractDescription | 
   extraData = bytesArgument(extraData, 'extraData')
   if (!isDescription(extraData)) return undefined
   try {
-    const text = fromUtf8(extraData.subarray(MARK.length))
+    const text = fromUtf8Document(extraData.subarray(MARK.length))
     const { name, abi, source } = recordOf(JSON.parse(text))
     if (typeof name !== 'string') return undefined
     return { ...describedBy(name, JSON.stringify(abi)), ...(source !== undefined && { source }) }

@@ -3,7 +3,7 @@
  * delegation, contains the certificates of its signer, which peers then take for those of the link.
  * @module
  */
-import { fromUtf8, isBcosError, utf8 } from '@bcos-ts/common/internal'
+import { fromUtf8Document, isBcosError, utf8 } from '@bcos-ts/common/internal'
 import {
   type Certificate,
   certificatesFromPem,
@@ -73,7 +73,7 @@ export function delegatorOf(
 ): Proof['certificates'] | LinkFailedError {
   try {
     const content = delegation.extensions.find(({ oid }) => oid === DELEGATION)?.value
-    const [signer, ...intermediates] = certificatesFromPem(content ? fromUtf8(content) : '')
+    const [signer, ...intermediates] = certificatesFromPem(content ? fromUtf8Document(content) : '')
     const fault = faultOf(delegation, signer, atMs)
     if (fault !== undefined)
       return new LinkFailedError(`the delegation of the peer ${fault}`, { kind: 'peer-untrusted' })

@@ -4,7 +4,7 @@
  * reference text.
  * @module
  */
-import { bareHex, equalBytes, fromUtf8, recordOf } from '@bcos-ts/common/internal'
+import { bareHex, equalBytes, fromUtf8Document, recordOf } from '@bcos-ts/common/internal'
 import { SealedReference } from '@bcos-ts/privacy/internal'
 import { selectorOf } from '@bcos-ts/protocol/abi'
 import { HiddenSignature } from '@bcos-ts/protocol/internal/hidden'
@@ -28,7 +28,9 @@ const isReason = (text: string): text is ReturnReason => Object.hasOwn(REASONS, 
 
 function membersIn(extraData: Uint8Array): Readonly<Record<string, unknown>> {
   try {
-    return extraData.length > EXTRA_BYTES_MAX ? {} : recordOf(JSON.parse(fromUtf8(extraData)))
+    return extraData.length > EXTRA_BYTES_MAX
+      ? {}
+      : recordOf(JSON.parse(fromUtf8Document(extraData)))
   } catch {
     // A payer can write any bytes into `extraData`, so invalid JSON just means that the payment is not part of a transfer
     // between groups.

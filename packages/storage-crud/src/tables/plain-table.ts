@@ -43,7 +43,6 @@ export interface PlainTable<TKey extends string = string, TField extends string 
 }
 
 const LONE_SURROGATE = /\p{Surrogate}/u
-const BYTE_ORDER_MARK = '\xef\xbb\xbf'
 
 /** Throws `COMMON_INVALID_ARGUMENT` for all that UTF-8 would not give back unchanged. */
 export function encodeText(text: unknown, what: string): ByteText {
@@ -59,10 +58,7 @@ export function encodeText(text: unknown, what: string): ByteText {
 
 /** Bytes that are no UTF-8 were written through an entry, and stay one character each. */
 export function decodeText(stored: ByteText): string {
-  // The decoder drops a byte order mark only at the start of its input.
-  const text = stored.startsWith(BYTE_ORDER_MARK)
-    ? textToUtf8(` ${stored}`).slice(1)
-    : textToUtf8(stored)
+  const text = textToUtf8(stored)
   return text.includes('\uFFFD') && utf8ToText(text) !== stored ? stored : text
 }
 

@@ -2,7 +2,7 @@
  * Plans the folder of an organisation: its authority, one node, files for SDKs, and the agent.
  * @module
  */
-import { fromUtf8, systemRandom, toHex } from '@bcos-ts/common/internal'
+import { fromUtf8Document, systemRandom, toHex } from '@bcos-ts/common/internal'
 import { guomiSuite, standardSuite } from '@bcos-ts/crypto'
 import {
   type Authority,
@@ -150,7 +150,7 @@ function keyFile(path: string, own: OwnAuthority | undefined): readonly PlannedF
 }
 
 export function textOf(content: PlannedFile['content']): string {
-  return typeof content === 'string' ? content : fromUtf8(content)
+  return typeof content === 'string' ? content : fromUtf8Document(content)
 }
 
 export function newAuthority(

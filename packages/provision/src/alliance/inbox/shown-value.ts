@@ -24,7 +24,7 @@ export function shownValue({ type, value }: Argument): string {
   if (type === 'address') return `0x${value}`
   const bytes = textToBytes(value)
   const text = unicodeOf(bytes)
-  // Show bytes unless the text encodes back to them. A decoder drops a byte order mark, and may replace invalid bytes.
+  // Show bytes unless the text encodes back to them. The decoder replaces invalid bytes.
   if (text === undefined || !equalBytes(utf8(text), bytes)) return `the bytes ${to0x(bytes)}`
   return `"${text.replaceAll(ESCAPED, (char) => `\\u{${char.codePointAt(0)?.toString(16)}}`)}"`
 }

@@ -2,7 +2,7 @@
  * Decrypts and proves hidden payments. This thread has the viewing key, and its policy forbids all connections: the page reads the chain for it.
  * @module
  */
-import { BcosError, fromHex, messageOf } from '@bcos-ts/common/internal'
+import { BcosError, messageOf } from '@bcos-ts/common/internal'
 import { guomiSuite, standardSuite } from '@bcos-ts/crypto'
 import { openKeyFile } from '@bcos-ts/crypto/key-file'
 import {
@@ -17,7 +17,7 @@ import {
   readHiddenPayment,
   reportHiddenAsset,
 } from '@bcos-ts/privacy/internal'
-import { decodeAbi, decodeEvent } from '@bcos-ts/protocol/abi'
+import { decodeEvent } from '@bcos-ts/protocol/abi'
 import { needsKey } from './acts.ts'
 import { perform } from './perform.ts'
 import type {
@@ -121,10 +121,7 @@ async function ofLogs(
     const values = decodeEvent(HIDDEN_ASSET_EVENTS, log, suite)?.values.map(({ value }) =>
       String(value),
     )
-    if (values === undefined) return []
-    // Without its byte-order mark, the name would be that of another asset.
-    const name = fromHex(String(decodeAbi(['bytes'], log.data)))
-    return values.with(2, new TextDecoder('utf-8', { ignoreBOM: true }).decode(name))
+    return values ?? []
   })
   const keys = new Set(logged.map((values) => JSON.stringify(values.slice(0, 4))))
   const records: HiddenEvent[] = []

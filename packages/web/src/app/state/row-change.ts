@@ -104,10 +104,9 @@ function decoded(row: StoredValues): TableRow {
   )
 }
 
-/** Some nodes add columns of their own, such as `_id_`. Some ways of decoding drop a byte order mark. */
+/** Some nodes add columns of their own, such as `_id_`. */
 function userValues(row: TableRow): TableRow {
-  const own = Object.entries(row).filter(([name]) => !/^_.*_$/.test(name))
-  return Object.fromEntries(own.map(([name, value]) => [name, value.replace(/^\uFEFF+/, '')]))
+  return Object.fromEntries(Object.entries(row).filter(([name]) => !/^_.*_$/.test(name)))
 }
 
 /** A value in a text field. */
