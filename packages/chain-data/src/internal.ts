@@ -85,7 +85,6 @@ export {
   replayRecording,
   type ReplayReport,
 } from './replay/replay.ts'
-export { rowsOf } from './rows-of.ts'
 export { openSnapshots } from './snapshot/open-snapshots.ts'
 export { failedWrite, makeFolder } from './target-folder.ts'
 export type { ThreadProgram } from './thread-program.ts'

@@ -139,6 +139,20 @@ const GUIDE = {
     evidence: 'Thrown to the program that uses the storage.',
     remedy: 'Start a storage before the parts that read it, and stop it last.',
   },
+  STORAGE_UNORDERED: {
+    cause:
+      'A program called `table.keys` on a storage without an order of keys: an encrypted one, or a driver of its own without `rowsOf`.',
+    evidence: 'Thrown to the program that lists the keys.',
+    remedy:
+      'Keep the list of keys as rows of one key. In a driver of your own, implement `rowsOf`, or use `createByteTables`.',
+  },
+  STATE_NOT_UNICODE_KEY: {
+    cause:
+      '`table.keys` met a key whose bytes are not UTF-8, so `select` could not find it. Only `createBlockTables` writes such keys.',
+    evidence: 'Thrown to the program that lists the keys. `details.key` is the key as byte text.',
+    remedy:
+      'With `createBlockTables`, remove the rows of that key, and insert them under `utf8ToText(text)`.',
+  },
   STATE_NOT_BYTE_TEXT: {
     cause:
       'A table name, field name, key or value is not a string, or has a character above 255. Tables store bytes, one for each character.',
@@ -167,7 +181,7 @@ const GUIDE = {
   },
   STATE_STALE_SAVEPOINT: {
     cause:
-      'A program rolled back to a value that `savepoint()` of this block did not return, or to a savepoint that `endTransaction()` or an earlier rollback has discarded.',
+      'A program rolled back to a value that `savepoint()` of this block did not return, to a savepoint before the running step, or to one that `endTransaction()` or an earlier rollback has discarded.',
     evidence: 'Only programs that use the tables directly see this error. Nothing was rolled back.',
     remedy:
       'Take a new savepoint in each transaction, and roll back inner savepoints before outer ones.',

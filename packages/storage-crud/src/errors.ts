@@ -101,6 +101,31 @@ export class StaleSavepointError extends StorageError<'STATE_STALE_SAVEPOINT'> {
   }
 }
 
+/** A program lists keys in a storage that keeps them in no order. */
+export class UnorderedStorageError extends StorageError<'STORAGE_UNORDERED'> {
+  constructor() {
+    super(
+      'STORAGE_UNORDERED',
+      'this storage cannot list the keys of a table, because it keeps them in no order; keep the list of keys as rows of one key',
+      { details: {} },
+    )
+  }
+}
+
+/** A listing has met a key that no Unicode text would find. */
+export class NotUnicodeKeyError extends StorageError<
+  'STATE_NOT_UNICODE_KEY',
+  { readonly table: string; readonly key: string }
+> {
+  constructor(table: string, key: string) {
+    super(
+      'STATE_NOT_UNICODE_KEY',
+      `the table ${table} has the key ${JSON.stringify(key)}, whose bytes are not UTF-8; move its rows to another key with createBlockTables`,
+      { details: { table, key } },
+    )
+  }
+}
+
 /** Stored rows cannot be decoded, or fail their checksum. */
 export class CorruptStorageError extends StorageError<
   'STORAGE_CORRUPT',

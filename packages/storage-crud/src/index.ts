@@ -14,4 +14,4 @@ export {
 export type { EditableTable, EditableTables } from './tables/editable-tables.ts'
 export { createMemoryStorage } from './drivers/memory.ts'
 export { CorruptStorageError, StorageError } from './errors.ts'
-export type { PlainRow, PlainTable } from './tables/plain-table.ts'
+export type { KeyRange, PlainRow, PlainTable } from './tables/plain-table.ts'

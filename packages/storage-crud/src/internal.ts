@@ -5,6 +5,7 @@
 export * from './index.ts'
 export type { CacheCounts } from './cache/cached.ts'
 export { readOnlyStorage } from './drivers/read-only-storage.ts'
+export { rowsOf } from './drivers/rows-of.ts'
 export { RowPrefetcher } from './prefetch/row-prefetcher.ts'
 export { storageErrorGuide } from './error-guide.ts'
 export type { DatabaseTls } from './server/address.ts'

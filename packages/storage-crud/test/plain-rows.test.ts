@@ -177,3 +177,18 @@ it('leaves no unhandled rejection after it has refused a step that returns a pro
   expect(() => block.step(() => Promise.reject(new Error('sold out')))).toThrow('synchronous')
   await new Promise(setImmediate)
 })
+
+it('refuses the savepoint of the block before, and one from before a step', async () => {
+  const { begin, block: first } = await shop()
+  const old = first.savepoint()
+  await first.commit()
+  const block = begin()
+  const stock = block.table(STOCK)
+  const outer = block.savepoint()
+  stock.insert('south', PEAR)
+  expect(() => block.rollback(old)).toThrow(coded('STATE_STALE_SAVEPOINT'))
+  expect(() => block.step(() => block.rollback(outer))).toThrow(coded('STATE_STALE_SAVEPOINT'))
+  expect(stock.select('south')).toHaveLength(1)
+  block.rollback(outer)
+  expect(stock.select('south')).toEqual([])
+})

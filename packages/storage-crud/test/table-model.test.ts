@@ -7,6 +7,7 @@ import { checkedStore, createByteTables, createMemoryByteStore } from '@bcos-ts/
 import { withHistory } from '@bcos-ts/storage-crud/history'
 import { createLevelStorage } from '@bcos-ts/storage-crud/level'
 import { describe, it, onTestFinished } from 'vitest'
+import { expectKeysOfSortedList } from './listed-keys.ts'
 import { expectRowsOfPlainMap, INTERFACES } from './table-model.ts'
 
 const level = (path: string) => createLevelStorage({ path: join(path, 'rows') })
@@ -18,7 +19,7 @@ describe.each<[string, number, (path: string) => TableStorage]>([
   ['a cache', 20, (path) => cachedStorage(level(path), { keepsWrites: true })],
   ['a history', 20, (path) => withHistory(level(path), { path: join(path, 'history') })],
 ])('tables in %s', (_, blocks, create) => {
-  it.each(INTERFACES)('answer like a plain map, with %s', async (kind) => {
+  async function started(): Promise<TableStorage> {
     const path = mkdtempSync(join(tmpdir(), 'bcos-ts-model-'))
     const storage = create(path)
     onTestFinished(async () => {
@@ -26,6 +27,14 @@ describe.each<[string, number, (path: string) => TableStorage]>([
       rmSync(path, { recursive: true })
     })
     await storage.start()
-    await expectRowsOfPlainMap(storage, kind, blocks)
+    return storage
+  }
+
+  it.each(INTERFACES)('answer like a plain map, with %s', async (kind) => {
+    await expectRowsOfPlainMap(await started(), kind, blocks)
+  })
+
+  it('list their keys like a sorted list', async () => {
+    await expectKeysOfSortedList(await started())
   })
 })

@@ -52,10 +52,18 @@ export const isLong = ({ table, key }: TableKey): boolean =>
   table.length > TABLE_BYTES_MAX || key.length > KEY_BYTES_MAX
 export const isLongId = (id: string): boolean => id.includes(LONG_MARK)
 
+/** The id of a head without the hash that long names add. */
+export const shortIdOf = ({ table, key }: TableKey): string =>
+  `${escapeName(table.slice(0, TABLE_BYTES_MAX))}/${key.slice(0, KEY_BYTES_MAX)}`
+
+/** Whether both ids are long, and their names begin with the same bytes. */
+export const differOnlyInHash = (a: string, b: string): boolean =>
+  isLongId(b) && a.startsWith(b.slice(0, b.indexOf(LONG_MARK) + 1))
+
 /** The ids of one table are adjacent, and have the order of their keys. */
 export function headIdOf(place: TableKey): string {
   const { table, key } = place
-  const id = `${escapeName(table.slice(0, TABLE_BYTES_MAX))}/${key.slice(0, KEY_BYTES_MAX)}`
+  const id = shortIdOf(place)
   if (!isLong(place)) return id
   return (
     id + LONG_MARK + createHash('sha256').update(`${table.length} ${table}${key}`).digest('hex')

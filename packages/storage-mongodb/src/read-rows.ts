@@ -8,15 +8,18 @@ import { CorruptStorageError } from '@bcos-ts/storage-crud'
 import { decodeRows } from '@bcos-ts/storage-crud/driver'
 import type { ScanPage } from '@bcos-ts/storage-crud/internal/server'
 import {
+  differOnlyInHash,
   headIdOf,
   HEADS_FROM,
   idsOfTable,
+  isLong,
   isLongId,
   type KeyDocument,
   type Page,
   pageIdsOf,
   rowOfDocument,
   ROWS,
+  shortIdOf,
   textOf,
 } from './documents.ts'
 import type { Snapshot } from './snapshot.ts'
@@ -86,10 +89,22 @@ export async function rowsOfTable(
   table: string,
   from: ByteText,
 ): Promise<RowsOfKey[]> {
-  const range = { $gte: headIdOf({ table, key: from }), $lt: idsOfTable(table).to }
-  const found = await rowsInRange(snapshot, range, TABLE_KEYS)
-  // The ids of long keys have the order of their first bytes only.
-  return [...found.values()].filter((one) => one.table === table && one.key >= from)
+  const { from: firstId, to: $lt } = idsOfTable(table)
+  const hasLongName = isLong({ table, key: '' })
+  const found = new Map<string, RowsOfKey>()
+  const inOrder = (ids: Iterable<string>): RowsOfKey[] =>
+    Array.from(ids, (id) => found.get(id)!).toSorted((a, b) => compareText(a.key, b.key))
+  let start: object = { $gte: hasLongName ? firstId : shortIdOf({ table, key: from }) }
+  for (;;) {
+    const page = await rowsInRange(snapshot, { ...start, $lt }, TABLE_KEYS)
+    const last = [...page.keys()].at(-1)
+    if (last === undefined) return inOrder(found.keys())
+    for (const [id, one] of page) if (one.table === table && one.key >= from) found.set(id, one)
+    // Ids that differ only in their hash have no order, so a page must not end among them.
+    const complete = [...found.keys()].filter((id) => !differOnlyInHash(id, last))
+    if (complete.length > 0 && !hasLongName) return inOrder(complete)
+    start = { $gt: last }
+  }
 }
 
 async function rowsInRange(

@@ -136,6 +136,12 @@ describe.skipIf(!hasMongo)(`a replica set with users and TLS${MONGO_NOTE}`, () =
     })
   })
 
+  it('list their keys like a sorted list', async () => {
+    const storage = await startStorage(addressOf('keys'))
+    await expectKeysOfSortedList(storage)
+    await storage.stop()
+  })
+
   it('names a changed document, and writes no block after its rows were dropped', async () => {
     const storage = await startStorage(addressOf('damaged'))
     const place = { table: '_sys_current_state_', key: 'current_number' }

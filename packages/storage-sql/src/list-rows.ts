@@ -1,5 +1,5 @@
 /**
- * Reads one table in ascending order of the bytes of its keys, for the web console.
+ * Reads one table in ascending order of the bytes of its keys, for `table.keys` and the web console.
  * @module
  */
 import { type ByteText, compareText } from '@bcos-ts/common/internal'

@@ -1,6 +1,7 @@
 // @module-tag system
 import { describeTableStorage } from '@bcos-ts/testing/compliance'
 import { it } from 'vitest'
+import { expectKeysOfSortedList } from '../../storage-crud/test/listed-keys.ts'
 import { expectRowsOfPlainMap, INTERFACES } from '../../storage-crud/test/table-model.ts'
 import { withEachDatabase } from './databases.ts'
 
@@ -18,6 +19,13 @@ withEachDatabase(
       const storage = databases().open((database += 1))
       await storage.start()
       await expectRowsOfPlainMap(storage, kind)
+      await storage.stop()
+    })
+
+    it('list their keys like a sorted list', async () => {
+      const storage = databases().open((database += 1))
+      await storage.start()
+      await expectKeysOfSortedList(storage)
       await storage.stop()
     })
   },

@@ -13,7 +13,6 @@ import {
   OtherPartsError,
   recordedParts,
   recordParts,
-  rowsOf,
   withBinaryLog,
 } from '@bcos-ts/chain-data/internal'
 import type { Startable } from '@bcos-ts/common'
@@ -22,7 +21,12 @@ import { BLOCK_LIMIT_WINDOW, SystemTableName } from '@bcos-ts/protocol/internal'
 import { cellsOf, withCells } from '@bcos-ts/protocol/internal/cells'
 import type { GroupService, StorageEngine, TableStorage } from '@bcos-ts/protocol/ports'
 import { type StorageWithHistory, withHistory } from '@bcos-ts/storage-crud/history'
-import { type CacheCounts, cachedStorage, RowPrefetcher } from '@bcos-ts/storage-crud/internal'
+import {
+  type CacheCounts,
+  cachedStorage,
+  RowPrefetcher,
+  rowsOf,
+} from '@bcos-ts/storage-crud/internal'
 import { archivedStorage } from '@bcos-ts/storage-crud/internal/archive'
 import type { GroupSettings } from '../config/group-settings.ts'
 import { InvalidPartsError } from '../errors.ts'

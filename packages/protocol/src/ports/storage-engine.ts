@@ -68,8 +68,6 @@ export interface EngineStorage extends TableStorage {
   }
   /** Of a storage that several machines can open: which of them has moved the group to another one. Empty for none. */
   readonly movedBy?: { read(): string; write(place: string): Promise<void> }
-  /** The rows of a table by ascending key, from a key on, where a snapshot costs too much. Later keys may show later blocks. */
-  rowsOf?(table: string, from: ByteText): AsyncIterable<RowsOfKey>
   /** Frees the space of replaced values. */
   compact?(): Promise<void>
 }

@@ -95,6 +95,8 @@ export interface TableStorage extends Startable {
   committedBlock(): number | undefined
   /** All rows in any order, for export and comparison. Not used by a running node. */
   scan(): AsyncIterable<RowsOfKey>
+  /** The rows of a table by ascending key, from a key on, where a snapshot is absent or costs too much. Later keys may show later blocks. */
+  rowsOf?(table: string, from: ByteText): AsyncIterable<RowsOfKey>
   /** The state after the last committed block, for backups of a running node. */
   snapshot?(): StorageSnapshot
   /**

@@ -102,6 +102,7 @@ type Generation = Map<string, Map<ByteText, CacheEntry>>
 class CachedStorage implements CachedTableStorage {
   readonly takesDeltas: boolean
   readonly snapshot?: () => StorageSnapshot
+  readonly rowsOf?: NonNullable<TableStorage['rowsOf']>
   readonly rewrite?: (writes: readonly RowsOfKey[]) => Promise<void>
   readonly #inner: TableStorage
   readonly #bytesMax: number
@@ -134,6 +135,7 @@ class CachedStorage implements CachedTableStorage {
     this.#inner = inner
     this.takesDeltas = inner.takesDeltas ?? false
     if (inner.snapshot !== undefined) this.snapshot = inner.snapshot.bind(inner)
+    if (inner.rowsOf !== undefined) this.rowsOf = inner.rowsOf.bind(inner)
     if (inner.rewrite !== undefined) {
       this.rewrite = (writes) =>
         this.#writes.run(async () => {

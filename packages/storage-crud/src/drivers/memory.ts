@@ -1,4 +1,4 @@
-import type { ByteText } from '@bcos-ts/common'
+import { type ByteText, compareText } from '@bcos-ts/common/internal'
 import type { RowsOfKey, StoredRow, TableStorage, WriteBatch } from '@bcos-ts/protocol/ports'
 import { BlockGapError, StorageNotOpenError } from '../errors.ts'
 import { assertStrings, assertWrites } from '../tables/byte-text.ts'
@@ -11,6 +11,8 @@ export function createMemoryStorage(): TableStorage {
 
 class MemoryStorage implements TableStorage {
   readonly #tables = new Map<string, Map<ByteText, readonly StoredRow[]>>()
+  /** The keys of each table that was listed, and those that it has got since. A list is replaced, never changed. */
+  readonly #orders = new Map<string, { sorted: readonly ByteText[]; added: ByteText[] }>()
   #committed: number | undefined
   #isOpen = false
 
@@ -35,6 +37,7 @@ class MemoryStorage implements TableStorage {
     assertWrites(batch.writes)
     for (const { table, key, rows } of ownBatch(batch).writes) {
       const keys = this.#tables.get(table)
+      if (keys?.has(key) !== true) this.#orders.get(table)?.added.push(key)
       if (keys === undefined) this.#tables.set(table, new Map([[key, rows]]))
       else keys.set(key, rows)
     }
@@ -53,7 +56,36 @@ class MemoryStorage implements TableStorage {
     }
   }
 
+  async *rowsOf(table: string, from: ByteText): AsyncIterable<RowsOfKey> {
+    this.#assertOpen()
+    const keys = this.#sortedKeys(table)
+    for (let at = countBelow(keys, from); at < keys.length; at++) {
+      const key = keys[at]!
+      yield { table, key, rows: this.select(table, key) }
+    }
+  }
+
+  #sortedKeys(table: string): readonly ByteText[] {
+    const keys = this.#tables.get(table)
+    if (keys === undefined) return []
+    const { sorted, added } = this.#orders.get(table) ?? { sorted: [], added: [...keys.keys()] }
+    if (added.length === 0) return sorted
+    const merged = [...sorted, ...added].toSorted(compareText)
+    this.#orders.set(table, { sorted: merged, added: [] })
+    return merged
+  }
+
   #assertOpen(): void {
     if (!this.#isOpen) throw new StorageNotOpenError('memory')
   }
+}
+
+function countBelow(sorted: readonly ByteText[], key: ByteText): number {
+  let [low, high] = [0, sorted.length]
+  while (low < high) {
+    const middle = (low + high) >>> 1
+    if (sorted[middle]! < key) low = middle + 1
+    else high = middle
+  }
+  return low
 }

@@ -124,6 +124,7 @@ export function withHistory(inner: TableStorage, init: HistoryInit): StorageWith
     committedBlock: () => inner.committedBlock(),
     scan: () => inner.scan(),
     ...(inner.snapshot && { snapshot: inner.snapshot.bind(inner) }),
+    ...(inner.rowsOf && { rowsOf: inner.rowsOf.bind(inner) }),
     ...(inner.prefetch && { prefetch: inner.prefetch.bind(inner) }),
     ...(inner.rewrite && { rewrite: inner.rewrite.bind(inner) }),
   }

@@ -68,7 +68,7 @@ export interface ServerStorageInit extends DatabaseAddress {
 }
 
 /** Tables in a database server, and the votes of the node beside them. */
-export interface ServerStorage extends TableStorage, Pick<EngineStorage, 'rowsOf' | 'movedBy'> {
+export interface ServerStorage extends TableStorage, Pick<EngineStorage, 'movedBy'> {
   prefetch(keys: readonly TableKey[]): void
   /** The highest block that was ever committed, as far as `headFile` knows. */
   knownBlock?(): number | undefined

@@ -15,6 +15,8 @@ export class BlockReads {
   readonly #reads = new Map<string, RowsOfKey>()
   /** The block whose state the reads show. */
   #block: number
+  /** Whether keys were listed. A list cannot be checked against a later block. */
+  #hasListed = false
 
   constructor(storage: Source, block: number) {
     this.#storage = storage
@@ -36,17 +38,39 @@ export class BlockReads {
     this.#block = Math.max(this.#block, block)
   }
 
+  /** Whether a commit after the block that the reads show has written these rows. */
+  areNewer(rows: readonly StoredRow[]): boolean {
+    return lastBlockOf(rows) > this.#block
+  }
+
+  /** Before a listing: moves to the latest block if the earlier reads allow that, and to no other afterwards. */
+  stayAtOneBlock(): void {
+    const latest = this.#storage.committedBlock?.() ?? -1
+    if (latest > this.#block && this.#obstacle() === undefined) this.#block = latest
+    this.#hasListed = true
+  }
+
   #advance(latest: number): void {
-    for (const { table, key, rows } of this.#reads.values()) {
-      const present = this.#storage.select(table, key)
-      if (lastBlockOf(present) <= this.#block || contentOf(present) === contentOf(rows)) continue
+    const obstacle = this.#obstacle()
+    if (obstacle !== undefined) {
       throw new BlockGapError(
         latest + 1,
         this.#block + 1,
-        `a commit after block ${this.#block} has changed rows that were read from the table ${table}, so this read would mix two blocks; read again in a new block`,
+        `a commit after block ${this.#block} ${obstacle}, so this read would mix two blocks; read again in a new block`,
       )
     }
     this.#block = latest
+  }
+
+  /** Why the reads so far may not be those of the latest block. */
+  #obstacle(): string | undefined {
+    if (this.#hasListed) return 'may have changed the keys that were listed'
+    for (const { table, key, rows } of this.#reads.values()) {
+      const present = this.#storage.select(table, key)
+      if (this.areNewer(present) && contentOf(present) !== contentOf(rows))
+        return `has changed rows that were read from the table ${table}`
+    }
+    return undefined
   }
 }
 

@@ -187,14 +187,17 @@ export class BlockTables implements EditableTables {
     try {
       if (this.#storage.committedBlock) this.#readAt ??= this.#storage.committedBlock() ?? -1
       if (!this.#log.servesProgram) return this.#storage.select(table, key)
-      this.#reads ??= new BlockReads(this.#storage, this.#readAt ?? this.parentNumber)
-      return this.#reads.select(table, key)
+      return this.reads.select(table, key)
     } catch (error) {
       // Native contracts turn unknown errors into receipts, which no other node would have.
       const isKnown = isBcosError(error) && error.code.startsWith('STORAGE_')
       if (isKnown || error instanceof InvariantViolation) throw error
       throw new StorageReadError(table, messageOf(error), error)
     }
+  }
+
+  get reads(): BlockReads {
+    return (this.#reads ??= new BlockReads(this.#storage, this.#readAt ?? this.parentNumber))
   }
 
   skipArgumentChecks(): void {

@@ -53,28 +53,31 @@ export function beginBlock(init: PlainBlockInit): PlainBlock {
   const tables = openBlockTables({ storage, hash })
   const number = tables.parentNumber + 1
   const commit = async (): Promise<void> => storage.commit(tables.finish(number))
-  let openSteps = 0
+  /** The savepoint of each running step. */
+  const steps: number[] = []
   return {
     number,
-    table: (definition) => new ObjectTable(openOrCreate(tables, definition)),
+    table: (definition) =>
+      new ObjectTable(openOrCreate(tables, definition), { storage, reads: tables.reads }),
     step(run) {
-      openSteps += 1
+      steps.push(tables.savepoint())
       try {
         return runStep(tables, run)
       } finally {
-        openSteps -= 1
+        steps.pop()
       }
     },
     savepoint: () => tables.savepoint(),
     rollback(savepoint) {
       // The tables of a chain would read 0 as the start of the block.
-      if (savepoint === 0) throw new StaleSavepointError()
+      // A step that has undone earlier writes could not bring them back when it fails.
+      if (savepoint === 0 || savepoint < (steps.at(-1) ?? 0)) throw new StaleSavepointError()
       tables.rollback(savepoint)
     },
     hash: () => toHex(tables.changeHash()),
     commit() {
       // A rejection would not fail the step, which cannot await it.
-      if (openSteps > 0)
+      if (steps.length > 0)
         throw new InvalidArgumentError('a step', 'must not commit its block; commit after the step')
       return commit()
     },
@@ -111,7 +114,7 @@ function openOrCreate(tables: BlockTables, given: PlainTableDefinition): Program
   if (fieldsOf(table) === fieldsOf(definition)) return table
   throw new InvalidArgumentError(
     `the table ${given.name}`,
-    `exists with the fields ${decodeText(fieldsOf(table))}, and cannot change them; use these, or another name`,
+    `exists with the fields ${decodeText(fieldsOf(table))}, and cannot change them; use these, or copy its rows into a table of another name`,
   )
 }
 

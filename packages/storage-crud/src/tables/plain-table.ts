@@ -4,7 +4,8 @@
  */
 import { type ByteText, textToUtf8, utf8ToText } from '@bcos-ts/common'
 import { InvalidArgumentError, typeNameOf } from '@bcos-ts/common/internal'
-import { UndeclaredFieldError } from '../errors.ts'
+import { NotUnicodeKeyError, UndeclaredFieldError } from '../errors.ts'
+import { type ByteKeyRange, type KeySource, listKeys } from './list-keys.ts'
 import { otherKey, type ProgramTable } from './program-table.ts'
 import { RankedRow, Row } from './row.ts'
 
@@ -26,10 +27,24 @@ export type RowFilter<TField extends string = string> =
   | Readonly<Partial<PlainRow<TField>>>
   | ((row: PlainRow<TField>) => boolean)
 
+/** Which keys a table lists. Keys are ordered by their code points, so `'10'` comes before `'9'`. */
+export interface KeyRange {
+  /** The lowest key to list. @default the first key */
+  readonly from?: string | undefined
+  /** Only keys below this one are listed. @default no end */
+  readonly to?: string | undefined
+  /** Only keys that begin with this text are listed. */
+  readonly prefix?: string | undefined
+  /** The largest number of keys. @default all */
+  readonly limit?: number | undefined
+}
+
 /** A table in one block. It copies what it gets and what it returns. A call that throws has changed nothing. */
 export interface PlainTable<TKey extends string = string, TField extends string = string> {
   /** The matching rows of a key, with the key field, in the order of their insertion. */
   select(key: string, filter?: RowFilter<TKey | TField>): PlainRow<TKey | TField>[]
+  /** The keys that have rows, with the changes of this block, in ascending order. It reads them as the loop proceeds. */
+  keys(range?: KeyRange): AsyncGenerator<string, void, undefined>
   /** Adds a row behind the other rows of the key. The row must have every value field. */
   insert(key: string, row: Readonly<PlainRow<TField>>): void
   /** Sets fields in the matching rows, and returns the number of these rows. */
@@ -68,12 +83,47 @@ const readsAs = (stored: ByteText | undefined, wanted: ByteText): boolean =>
 const decodeRow = (row: Row): PlainRow =>
   Object.fromEntries(row.fields().map(([name, value]) => [decodeText(name), decodeText(value)]))
 
+/** The fields of a class or a Map would not be listed, and an empty filter or range matches everything. */
+function assertPlainObject(given: object, what: string, example: string): void {
+  const prototype: unknown = typeNameOf(given) === 'Object' ? Object.getPrototypeOf(given) : {}
+  if (prototype !== null && Object.getPrototypeOf(prototype) !== null)
+    throw new InvalidArgumentError(what, `must be a plain object, such as ${example}`)
+}
+
 /** Translates between plain objects and the rows of a table. */
 export class ObjectTable implements PlainTable {
   readonly #table: ProgramTable
+  readonly #source: KeySource
 
-  constructor(table: ProgramTable) {
+  constructor(table: ProgramTable, source: KeySource) {
     this.#table = table
+    this.#source = source
+  }
+
+  keys(range: KeyRange = {}): AsyncGenerator<string, void, undefined> {
+    assertPlainObject(range, 'a range', "{ from: 'a', to: 'n' }")
+    const { from = '', to, prefix = '', limit = Infinity, ...others } = range
+    for (const name of Object.keys(others))
+      throw new InvalidArgumentError('a range', `has no ${name}, only from, to, prefix and limit`)
+    if (limit !== Infinity && !(Number.isSafeInteger(limit) && limit >= 0))
+      throw new InvalidArgumentError('limit', 'must be a whole number from 0')
+    const [first, start] = [encodeText(from, 'from'), encodeText(prefix, 'prefix')]
+    // No UTF-8 has the byte 255, so this text is above all keys with the prefix.
+    const ends = [to === undefined ? [] : encodeText(to, 'to'), start === '' ? [] : `${start}\xff`]
+    const [end] = ends.flat().toSorted()
+    return this.#keys({ from: first > start ? first : start, to: end }, limit)
+  }
+
+  async *#keys(range: ByteKeyRange, limit: number): AsyncGenerator<string, void, undefined> {
+    if (limit === 0) return
+    let count = 0
+    for await (const stored of listKeys(this.#table.readable(), range, this.#source)) {
+      const key = textToUtf8(stored)
+      if (utf8ToText(key) !== stored)
+        throw new NotUnicodeKeyError(decodeText(this.#table.name), stored)
+      yield key
+      if (++count === limit) return
+    }
   }
 
   select(key: string, filter?: RowFilter): PlainRow[] {
@@ -148,10 +198,7 @@ export class ObjectTable implements PlainTable {
   }
 
   #fields(given: object, what: string): Map<string, ByteText> {
-    // The fields of a class or a Map would not be listed, and an empty filter matches all rows.
-    const prototype: unknown = typeNameOf(given) === 'Object' ? Object.getPrototypeOf(given) : {}
-    if (prototype !== null && Object.getPrototypeOf(prototype) !== null)
-      throw new InvalidArgumentError(what, "must be a plain object, such as { item: 'pear' }")
+    assertPlainObject(given, what, "{ item: 'pear' }")
     const { name, keyField, valueFields } = this.#table
     const fields = new Map<string, ByteText>()
     for (const [field, value] of Object.entries(given)) {

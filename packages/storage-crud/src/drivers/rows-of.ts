@@ -1,5 +1,5 @@
 import type { ByteText } from '@bcos-ts/common'
-import type { EngineStorage, RowsOfKey, TableStorage } from '@bcos-ts/protocol/ports'
+import type { RowsOfKey, TableStorage } from '@bcos-ts/protocol/ports'
 
 /** The rows of a table from a key on. `undefined` when the storage does not support it. */
 export function rowsOf(
@@ -7,8 +7,7 @@ export function rowsOf(
   table: string,
   from: ByteText,
 ): AsyncIterable<RowsOfKey> | undefined {
-  const ofEngine: EngineStorage = storage
-  if (ofEngine.rowsOf !== undefined) return ofEngine.rowsOf(table, from)
+  if (storage.rowsOf !== undefined) return storage.rowsOf(table, from)
   const snapshot = storage.snapshot?.()
   if (snapshot === undefined) return undefined
   const rows = snapshot.rowsOf?.(table, from)
