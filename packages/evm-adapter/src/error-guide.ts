@@ -16,6 +16,14 @@ const GUIDE = {
     remedy:
       'Follow the reason. To get a failure as a value, pass the bytes of `contract.encode` to `evm.send`.',
   },
+  EVM_FORK_FAILED: {
+    cause:
+      'The node of `forkOf` cannot be reached, has not answered in time, has refused a request, or lacks the block or its state.',
+    evidence:
+      'The message has the reason of the node. During a call, this is the `cause` of `EVM_STATE_SOURCE_FAILED`.',
+    remedy:
+      'Check the address and `headers`. Fork a newer block, or use a node that keeps old states. For a slow or limited node, raise `timeoutMs` or lower `batchSize`.',
+  },
   EVM_INVALID_STATE: {
     cause:
       'The bytes for `evm.load` are damaged, are no result of `evm.save`, or were saved with another hardfork or suite.',

@@ -64,6 +64,13 @@ export class StateSourceError extends EvmError<
   }
 }
 
+/** The node of a fork has not given what was asked of it. */
+export class ForkNodeError extends EvmError<'EVM_FORK_FAILED'> {
+  constructor(problem: string, cause?: unknown) {
+    super('EVM_FORK_FAILED', `the node of the fork ${problem}`, { details: {}, cause })
+  }
+}
+
 /** Code that runs within a call has used the EVM of that call. */
 export class EvmBusyError extends EvmError<'EVM_BUSY'> {
   constructor() {

@@ -39,5 +39,6 @@ export {
   type EvmOptions,
   type EvmSnapshot,
 } from './standalone/evm.ts'
+export { type ForkBlock, forkOf, type ForkOptions } from './standalone/fork.ts'
 export { formatTrace } from './standalone/format-trace.ts'
 export type { SourceAccount, StateSource } from './standalone/state-source.ts'

@@ -30,7 +30,7 @@ import {
   TIMESTAMP_BITS,
 } from './runner.ts'
 import { type Block, decodeState, encodeState } from './saved-state.ts'
-import { FetchedState, isPromise, type StateSource } from './state-source.ts'
+import { FetchedState, isPromise, type Rounds, type StateSource } from './state-source.ts'
 
 /** The settings of an EVM. Replicas of one state need the same. */
 export interface EvmOptions {
@@ -177,24 +177,21 @@ export class Evm {
   }
 
   /**
-   * Runs a synchronous function that uses this EVM, for a `state` that answers with promises. Whenever an answer is missing, it
+   * Runs a synchronous function that uses this EVM, for a `state` that answers with promises. Whenever a call misses answers, it
    * reverts what the function has changed in the EVM, waits, and runs the function again. Throws `EVM_STATE_SOURCE_FAILED`.
    */
   async fetching<T>(run: () => T): Promise<T> {
     const expected = 'a function without await, such as () => token.read("totalSupply")'
     if (typeof run !== 'function') refuse('run', expected, run)
-    const fetched: Pick<FetchedState, 'pending'> = this.#fetched ?? { pending: undefined }
-    const takePending = (): Promise<void> | undefined => {
-      const { pending } = fetched
-      fetched.pending = undefined
-      return pending
-    }
+    const rounds: Rounds = new Map()
+    const once = () => attempt(run)
     for (;;) {
       const before = this.snapshot()
-      void takePending()
-      const outcome = attempt(run)
       // The function may have caught the error of a missing answer.
-      const pending = takePending()
+      const { outcome, pending } = this.#fetched?.attempt(rounds, once) ?? {
+        outcome: once(),
+        pending: undefined,
+      }
       const isAsync = 'result' in outcome && isPromise(outcome.result)
       if (pending !== undefined || isAsync) this.restore(before)
       if (isAsync) {

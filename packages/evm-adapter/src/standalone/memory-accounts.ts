@@ -117,7 +117,8 @@ export class MemoryAccounts implements EthereumAccountState {
   }
 
   setBalance(address: Address, balance: bigint): void {
-    this.#set(address, 'balance', balance)
+    // A source may give a balance near 2^256. A payment to it then wraps around, as in geth.
+    this.#set(address, 'balance', BigInt.asUintN(256, balance))
   }
 
   canPay(address: Address, amount: bigint): boolean {

@@ -29,6 +29,7 @@ export interface Parts {
   readonly accounts: MemoryAccounts
   readonly watcher: FrameWatcher
   readonly world: World
+  readonly fetched: FetchedState | undefined
 }
 
 /** Connects the interpreter, accounts in memory and the precompiled contracts to the rules of the executor. */
@@ -59,7 +60,7 @@ export function assembleParts(init: PartsInit): Parts {
     isFreeStorage: init.isFreeStorage,
     chainId: hardfork === 'osaka' ? init.chainId : undefined,
   })
-  return { accounts, watcher, world }
+  return { accounts, watcher, world, fetched: init.fetched }
 }
 
 /** The executor takes milliseconds. Contracts see seconds under the rules of Osaka. */

@@ -79,7 +79,7 @@ export class Runner {
     let keeps = false
     this.#isRunning = true
     try {
-      const receipt = isUnpaid ? undefined : executeTransaction(transaction, world)
+      const receipt = isUnpaid ? undefined : this.#execute(transaction, world)
       const result =
         receipt?.status === Status.none
           ? this.#success(receipt, request)
@@ -92,6 +92,14 @@ export class Runner {
       if (!keeps) accounts.rollback(0)
       accounts.commit()
     }
+  }
+
+  #execute(transaction: ExecutableTransaction, world: World): UnrootedReceipt {
+    const { fetched, accounts } = this.parts
+    if (fetched === undefined) return executeTransaction(transaction, world)
+    return fetched.execute(transaction, accounts, (deadline) =>
+      executeTransaction(transaction, { ...world, deadline }),
+    )
   }
 
   /** The lowest limit with which the call ends as it does with all gas. `subject` names the call in the error. */

@@ -2,11 +2,20 @@
  * Accounts and slots that a program supplies on demand. Each is asked for once, and its answer is kept.
  * @module
  */
-import { EMPTY_BYTES } from '@bcos-ts/common/internal'
+import { bytesToText, EMPTY_BYTES } from '@bcos-ts/common/internal'
+import type { ExecutableTransaction } from '@bcos-ts/executor/internal'
 import type { Address } from '@bcos-ts/protocol'
+import type { Deadline } from '@bcos-ts/protocol/internal/ports'
 import { StateNotFetchedError, StateSourceError } from '../errors.ts'
 import { assertNames, refuse, toBytes, toUnsigned } from './arguments.ts'
-import { type Account, BALANCE_BITS, codeOf, NONCE_BITS } from './memory-accounts.ts'
+import { askAhead, Misses, type Question } from './guesses.ts'
+import {
+  type Account,
+  type Accounts,
+  codeOf,
+  type MemoryAccounts,
+  NONCE_BITS,
+} from './memory-accounts.ts'
 
 /** A whole number. Text is hexadecimal with `0x`, as in JSON-RPC. */
 type Quantity = bigint | number | string
@@ -19,7 +28,10 @@ export interface SourceAccount {
   readonly code?: Uint8Array | string | undefined
 }
 
-/** The state from which an EVM starts, such as one block of a chain. If a method returns a promise, run calls in `evm.fetching`. */
+/**
+ * The state from which an EVM starts, such as one block of a chain. If a method returns a promise, run calls in `evm.fetching`.
+ * It may then be asked for 100 values at once, also for some that no call needs.
+ */
 export interface StateSource {
   /** `undefined` for an account that does not exist. Its slots are then 0 without a question. */
   account(
@@ -28,10 +40,37 @@ export interface StateSource {
   storage(address: `0x${string}`, slot: bigint): Quantity | PromiseLike<Quantity>
 }
 
+export type PredictedCall = Pick<ExecutableTransaction, 'origin' | 'to' | 'value' | 'data'>
+
+/** An account, or one of its slots. */
+export interface PredictedAccess {
+  readonly address: Address
+  readonly slot?: bigint
+}
+
+/** A source that can tell what a call will probably read, given the accounts that the EVM has written. It limits its requests itself. */
+export interface PredictingSource extends StateSource {
+  predictAccesses(call: PredictedCall, written: Accounts): Promise<readonly PredictedAccess[]>
+}
+
+/** How often each call of one `evm.fetching` has missed values. */
+export type Rounds = Map<string, number>
+
+/** A length and its items take two rounds. After that a prediction is worth its cost, at ever longer intervals. */
+const isPredictedAfter = (rounds: number): boolean => rounds >= 2 && (rounds & (rounds - 1)) === 0
+
+/** Questions that a source of a program has open for one call. */
+const QUESTIONS_AT_ONCE = 100
+
 export class FetchedState {
-  /** The answer that an execution has missed. `evm.fetching` resets it. */
-  pending: Promise<void> | undefined
-  readonly #source: StateSource
+  /** The answers that the running function of `evm.fetching` has missed. */
+  #pending: Promise<void> | undefined
+  /** Set while such a function runs. */
+  #rounds: Rounds | undefined
+  /** Set while an execution may continue with guesses. */
+  #misses: Misses | undefined
+  readonly #source: StateSource & Partial<PredictingSource>
+  readonly #atOnce: number
   readonly #hash: (message: Uint8Array) => Uint8Array
   readonly #accounts = new Map<string, Account | undefined>()
   readonly #slots = new Map<string, bigint>()
@@ -46,18 +85,65 @@ export class FetchedState {
     if (typeof source?.account !== 'function' || typeof source.storage !== 'function')
       refuse('state', 'an object with the methods account and storage', source)
     this.#source = source
+    this.#atOnce = 'predictAccesses' in source ? Infinity : QUESTIONS_AT_ONCE
     this.#hash = hash
     for (const address of local) this.#accounts.set(address, undefined)
   }
 
-  account(address: Address): Account | undefined {
-    if (!this.#accounts.has(address)) {
-      this.#ask(
-        `the account 0x${address}`,
-        () => this.#source.account(`0x${address}`),
-        (answer) => this.#accounts.set(address, this.#accountOf(answer)),
-      )
+  /** Runs a function of `evm.fetching`, which must not throw. With `pending`, it has missed values, and must run again after them. */
+  attempt<T>(
+    rounds: Rounds,
+    run: () => T,
+  ): { readonly outcome: T; readonly pending: Promise<void> | undefined } {
+    const outer = [this.#rounds, this.#pending] as const
+    this.#rounds = rounds
+    this.#pending = undefined
+    const attempted = { outcome: run(), pending: this.#pending }
+    ;[this.#rounds, this.#pending] = outer
+    return attempted
+  }
+
+  /** Executes a call. If that has missed values, it asks for all of them, and throws `EVM_STATE_NOT_FETCHED`. */
+  execute<T>(call: PredictedCall, accounts: MemoryAccounts, run: (deadline?: Deadline) => T): T {
+    const rounds = this.#rounds
+    // A function that has caught the error of a miss may make calls that it would not make otherwise.
+    if (rounds === undefined || this.#pending !== undefined) return run()
+    const key = `${call.origin} ${call.to} ${call.value} ${bytesToText(call.data)}`
+    const round = rounds.get(key) ?? 0
+    const written = isPredictedAfter(round) ? accounts.snapshot() : undefined
+    const misses = (this.#misses = new Misses())
+    try {
+      return run(misses.deadline)
+    } finally {
+      this.#misses = undefined
+      if (misses.hasAny) {
+        rounds.set(key, round + 1)
+        const answers = [
+          this.#pending,
+          askAhead(misses.questions, this.#atOnce),
+          written && this.#askPredicted(call, written),
+        ]
+        this.#pending = quiet(allOf(answers))
+      }
+      // This replaces the result or the error of an execution on guesses.
+      misses.assertNone()
     }
+  }
+
+  async #askPredicted(call: PredictedCall, written: Accounts): Promise<void> {
+    // Without a prediction, the call only needs more rounds.
+    const accesses = await this.#source.predictAccesses?.(call, written).catch(() => [])
+    await askAhead(
+      (accesses ?? []).map(({ address, slot }) =>
+        slot === undefined ? this.#forAccount(address) : this.#forSlot(address, slot),
+      ),
+      this.#atOnce,
+    )
+  }
+
+  /** The guess for a missing account is that it does not exist. */
+  account(address: Address): Account | undefined {
+    if (!this.#accounts.has(address)) this.#miss(accountSubject(address), this.#forAccount(address))
     return this.#accounts.get(address)
   }
 
@@ -65,40 +151,71 @@ export class FetchedState {
     return this.#accounts.get(address)
   }
 
+  /** The guess for a missing slot is 0. */
   storage(address: Address, slot: bigint): bigint {
-    const key = `slot 0x${slot.toString(16)} of 0x${address}`
-    if (!this.#slots.has(key) && this.account(address) !== undefined) {
-      this.#ask(
-        key,
-        () => this.#source.storage(`0x${address}`, slot),
-        (answer) => this.#slots.set(key, toQuantity('the value', answer, 256)),
-      )
-    }
-    return this.#slots.get(key) ?? 0n
+    const subject = slotSubject(address, slot)
+    if (!this.#slots.has(subject) && this.account(address) !== undefined)
+      this.#miss(subject, this.#forSlot(address, slot))
+    return this.#slots.get(subject) ?? 0n
   }
 
-  /** Keeps an answer that is there at once. Otherwise it throws, and keeps the answer when it arrives. A failure is not kept. */
-  #ask<T>(subject: string, ask: () => T | PromiseLike<T>, keep: (answer: T) => void): void {
+  #forAccount(address: Address): Question {
+    return () =>
+      this.#accounts.has(address)
+        ? undefined
+        : this.#ask(
+            accountSubject(address),
+            () => this.#source.account(`0x${address}`),
+            (answer) => this.#accounts.set(address, this.#accountOf(answer)),
+          )
+  }
+
+  #forSlot(address: Address, slot: bigint): Question {
+    const subject = slotSubject(address, slot)
+    return () =>
+      this.#slots.has(subject)
+        ? undefined
+        : this.#ask(
+            subject,
+            () => this.#source.storage(`0x${address}`, slot),
+            (answer) => this.#slots.set(subject, toQuantity('the value', answer, 256)),
+          )
+  }
+
+  /** Returns if the answer is there at once, or if the execution continues with a guess. */
+  #miss(subject: string, question: Question): void {
+    if (this.#misses?.hasAny !== true) {
+      const answer = question()
+      if (answer === undefined) return
+      this.#pending ??= answer
+    }
+    if (this.#misses === undefined) throw new StateNotFetchedError(subject)
+    this.#misses.add(subject, question)
+  }
+
+  /** Keeps an answer, at once or when it arrives. A failure is not kept. */
+  #ask<T>(
+    subject: string,
+    ask: () => T | PromiseLike<T>,
+    keep: (answer: T) => void,
+  ): Promise<void> | undefined {
     const fail = (cause: unknown): never => {
       throw new StateSourceError(subject, cause)
     }
-    if (!this.#asked.has(subject)) {
-      try {
-        const answer = ask()
-        if (!isPromise(answer)) return keep(answer)
+    if (this.#asked.has(subject)) return this.#asked.get(subject)
+    try {
+      const answer = ask()
+      if (isPromise(answer)) {
         const kept = Promise.resolve(answer)
           .then(keep)
           .catch(fail)
           .finally(() => this.#asked.delete(subject))
-        // Outside of `evm.fetching` nobody waits, and a rejection would end the process.
-        kept.catch(() => {})
-        this.#asked.set(subject, kept)
-      } catch (error) {
-        fail(error)
-      }
+        this.#asked.set(subject, quiet(kept))
+      } else keep(answer)
+    } catch (error) {
+      fail(error)
     }
-    this.pending ??= this.#asked.get(subject)
-    throw new StateNotFetchedError(subject)
+    return this.#asked.get(subject)
   }
 
   #accountOf(answer: SourceAccount | undefined): Account | undefined {
@@ -106,11 +223,25 @@ export class FetchedState {
     assertNames('an account', answer, ['nonce', 'balance', 'code'])
     return {
       nonce: toQuantity('nonce', answer.nonce ?? 0n, NONCE_BITS),
-      balance: toQuantity('balance', answer.balance ?? 0n, BALANCE_BITS),
+      balance: toQuantity('balance', answer.balance ?? 0n, 256),
       code: codeOf(toBytes('code', answer.code ?? EMPTY_BYTES), this.#hash),
       slots: new Map(),
     }
   }
+}
+
+const accountSubject = (address: Address): string => `the account 0x${address}`
+const slotSubject = (address: Address, slot: bigint): string =>
+  `slot 0x${slot.toString(16)} of 0x${address}`
+
+async function allOf(answers: readonly (Promise<void> | undefined)[]): Promise<void> {
+  await Promise.all(answers.filter((one) => one !== undefined))
+}
+
+/** Outside of `evm.fetching` nobody waits for an answer, and its rejection would end the process. */
+function quiet(answer: Promise<void>): Promise<void> {
+  answer.catch(() => {})
+  return answer
 }
 
 export const isPromise = <T>(value: T | PromiseLike<T>): value is PromiseLike<T> =>
@@ -118,6 +249,8 @@ export const isPromise = <T>(value: T | PromiseLike<T>): value is PromiseLike<T>
 
 function toQuantity(name: string, given: Quantity, bits: number): bigint {
   if (typeof given !== 'string') return toUnsigned(name, given, bits)
+  // Some nodes give no digits for 0.
+  if (given === '0x') return 0n
   return /^0x[\da-f]+$/i.test(given)
     ? toUnsigned(name, BigInt(given), bits)
     : refuse(name, 'a whole number, or hexadecimal text with 0x', given)
