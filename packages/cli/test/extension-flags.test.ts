@@ -54,7 +54,12 @@ it('build-chain writes a valid genesis with all extensions', async () => {
   expect(genesisHash(genesis, standardSuite)).toHaveLength(32)
 })
 
+it('build-chain takes --table-owners without a closed group, whose tables have owners anyway', async () => {
+  expect((await buildChain('owners', '--table-owners')).exitCode).toBe(0)
+})
+
 it.each([
+  [['--table-owners', '-v', '2.5.0'], 'it needs a closed group'],
   [['--documents'], 'add --closed-group with one account for each node'],
   [['--closed-group', ONE], 'one account for each node: 2, not 1'],
   [['--closed-group', `${ONE},0x${ONE}`], 'named twice'],

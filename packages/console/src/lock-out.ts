@@ -2,7 +2,7 @@
  * Finds the grants that take rights from other accounts, or that a mistyped address makes permanent.
  * @module
  */
-import { bareHex, recordOf } from '@bcos-ts/common/internal'
+import { bareHex } from '@bcos-ts/common/internal'
 import {
   ContractLifeCycle,
   Governance,
@@ -11,6 +11,7 @@ import {
   type PermissionKind,
   Tables,
 } from '@bcos-ts/sdk'
+import { hasTableOwners } from '@bcos-ts/sdk/internal'
 import { nothingIf } from './owner-key.ts'
 import type { Session } from './session.ts'
 
@@ -91,14 +92,11 @@ export async function riskOfEarlyGrant(
   { client, account }: NativeUser,
   table: string,
 ): Promise<string | undefined> {
-  // C++ nodes lack the method, and their tables have no owner.
-  const extensions = recordOf(
-    await client.request('getExtensions').catch(nothingIf('SDK_RPC_ERROR')),
+  if (
+    !(await hasTableOwners(client)) ||
+    (await new Tables(client, account).desc(table)) !== undefined
   )
-  const hasOwners = ['safe_rules', 'table_owners'].some(
-    (name) => recordOf(extensions[name])['isOn'] === true,
-  )
-  if (!hasOwners || (await new Tables(client, account).desc(table)) !== undefined) return undefined
+    return undefined
   return `there is no table ${table}. Another account or contract that creates it later could not write it`
 }
 

@@ -2,10 +2,12 @@
 /** The owner of a new chain grants rights in the console, and locks nobody out by accident. */
 import { join } from 'node:path'
 import { startDevNode } from '@bcos-ts/node'
+import { parseAbi } from '@bcos-ts/protocol/abi'
 import { parseHostList } from '@bcos-ts/provision'
 import {
   accountOf,
   Client,
+  Contract,
   generateAccount,
   Governance,
   httpTransport,
@@ -14,6 +16,7 @@ import {
 } from '@bcos-ts/sdk'
 import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest'
 import { bcosTs } from '../../cli/test/support.ts'
+import { compile } from '../../evm-adapter/test/standalone/compile.ts'
 import { startTestChain, type TestChain } from './chain-kit.ts'
 
 const TYPO = `0x${'c0'.repeat(20)}`
@@ -51,6 +54,26 @@ const addressOf = async (name: string): Promise<string> =>
   /0x[\da-f]{40}/.exec(await run(name, 'getCurrentAccount'))![0]
 const owner = () => ({ client: chain.nodes[0]!.client, account: chain.owner()! })
 
+const LOG = `pragma solidity ^0.8.0;
+interface Factory { function createTable(string memory, string memory, string memory) external returns (int); }
+interface Crud { function insert(string memory, string memory, string memory, string memory) external returns (int); }
+contract Log {
+  constructor() { Factory(address(0x1001)).createTable("t_log", "k", "v"); }
+  function add() public returns (int) { return Crud(address(0x1002)).insert("t_log", "k", '{"v":"1"}', ""); }
+}`
+
+/** A contract with one row in its table `t_log`, deployed by an account without rights. */
+async function applicationOn(node: Awaited<ReturnType<typeof startDevNode>>) {
+  const client = new Client({ transport: httpTransport({ url: node.url }) })
+  const suite = await client.suite()
+  const { abi, evm } = Object(compile(LOG, 'istanbul')('Log'))
+  const init = { client, account: generateAccount(suite), abi: parseAbi(JSON.stringify(abi)) }
+  const contract = await Contract.deploy(init, String(evm.bytecode.object))
+  await contract.send('add')
+  const admin = { client, account: accountOf(node.accounts[0]!.secretKey, suite) }
+  return { client, admin, contract, stranger: generateAccount(suite) }
+}
+
 it('keeps the contract that has created a table as its writer', async () => {
   const [first, second] = [await deploy('ann', 'TableTest'), await deploy('ann', 'TableTest')]
   await run('ann', `call TableTest ${first} create`)
@@ -60,6 +83,33 @@ it('keeps the contract that has created a table as its writer', async () => {
   for (const at of [first, second])
     expect(await run('bob', insert(at))).toMatch(/Return values: \[\s*"?1"?\s*\]/)
   expect(await refusal('ann', `grantUserTableManager t_later ${TYPO}`)).toContain('no table')
+})
+
+it('lets no stranger write or take the table of a contract, and takes a grant to that contract', async () => {
+  const node = await startDevNode()
+  onTestFinished(() => node.stop())
+  const { client, admin, contract, stranger } = await applicationOn(node)
+  await expect(new Tables(client, stranger).update('t_log', 'k', { v: '9' })).rejects.toThrow(
+    'belongs to',
+  )
+  await expect(
+    new Permission({ client, account: stranger }).grantUserTable('t_log', stranger.address),
+  ).rejects.toMatchObject({ code: 'SDK_SYSTEM_CONTRACT_ERROR' })
+  await new Permission(admin).grantUserTable('t_log', contract.address)
+  await new Permission(admin).grantUserTable('t_later', contract.address)
+  expect((await contract.send('add')).values).toEqual([1n])
+})
+
+it('refuses to grant a table without an owner to a contract, which would lock it out', async () => {
+  const node = await startDevNode({ hasCppMembers: true })
+  onTestFinished(() => node.stop())
+  const { admin, contract } = await applicationOn(node)
+  for (const table of ['t_log', 't_later']) {
+    await expect(new Permission(admin).grantUserTable(table, contract.address)).rejects.toThrow(
+      'admits only signers',
+    )
+  }
+  expect((await contract.send('add')).values).toEqual([1n])
 })
 
 it('keeps the account that has created a table, until the owner revokes it', async () => {

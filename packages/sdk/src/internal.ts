@@ -16,6 +16,7 @@ export {
 } from './transports/credentials.ts'
 export { assertPayableCall, isUnregistered } from './services/owners.ts'
 export { ownerToKeep } from './services/permission.ts'
+export { hasTableOwners } from './services/table-owner.ts'
 export { adviceOnTable } from './permission-advice.ts'
 export {
   SystemContract,

@@ -72,7 +72,9 @@ function extensionsIn(options: DevOptions) {
   ]
   if (options.cppMembers === true && (options.ethereum === true || extensions.length > 0))
     throw new UsageError('--cpp-members', 'C++ nodes can run no extension')
-  return extensions
+  // Tables have owners through `safe_rules`, so that flag alone must not close the group.
+  const others = extensions.filter((name) => name !== 'table_owners')
+  return extensionsOfNewGroup(others).has('closed_group') ? extensions : others
 }
 
 function printRights(terminal: Terminal, options: DevOptions): void {

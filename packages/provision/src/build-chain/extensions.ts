@@ -93,6 +93,17 @@ export function sectionOfChain(
 
 const accountOf = (text: string): string => bareHex(text.trim())
 
+/** Leaves out `table_owners` where `safe_rules` gives the tables owners, because that extension would need a closed group. */
+export function withoutImpliedOwners<T extends ChainChoices>(settings: T): T {
+  const { extensions, closedGroupMembers, hasCppMembers, supportedVersion } = settings
+  const isOpenAndSafe =
+    closedGroupMembers === undefined &&
+    !hasCppMembers &&
+    versionRules(supportedVersion).statusHasTime
+  if (extensions === undefined || !isOpenAndSafe) return settings
+  return { ...settings, extensions: extensions.filter((name) => name !== 'table_owners') }
+}
+
 /** Throws `CLI_USAGE` when the nodes would refuse the extensions of this chain, or when a flag is missing. */
 export function assertFitsExtensions(settings: ChainChoices): void {
   const { extensions = [], closedGroupMembers, ethereum } = settings

@@ -13,7 +13,7 @@ import {
 import type { EthereumGenesis } from '@bcos-ts/protocol/internal/ethereum'
 import { UsageError } from '@bcos-ts/shell/internal'
 import { assertFitsEthereum } from './ethereum.ts'
-import { assertFitsExtensions } from './extensions.ts'
+import { assertFitsExtensions, withoutImpliedOwners } from './extensions.ts'
 import type { HostShare, Ports } from './host-list.ts'
 
 /** An existing chain CA. `root` is its issuer when it is an intermediate CA. */
@@ -152,7 +152,8 @@ export function chainSettings(options: ChainOptions): ChainSettings {
     throw new UsageError('-K', 'an SM authority needs an SM chain: give -g too')
   }
   if (settings.ethereum !== undefined) assertFitsEthereum(settings)
-  assertFitsExtensions(settings)
+  const chosen = withoutImpliedOwners(settings)
+  assertFitsExtensions(chosen)
   // Before 2.6, an observer cannot tell which peers have proofs.
   const hasCppMembers = settings.hasCppMembers || !statusHasTime
   if (settings.owner !== undefined) assertFitsOwner(settings.owner, { ...settings, hasCppMembers })
@@ -166,7 +167,7 @@ export function chainSettings(options: ChainOptions): ChainSettings {
       `"${settings.listenAddress}" is not an IP address, such as 127.0.0.1`,
     )
   }
-  return { ...settings, hasCppMembers }
+  return { ...chosen, hasCppMembers }
 }
 
 function assertFitsOwner(

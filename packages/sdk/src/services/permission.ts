@@ -5,7 +5,7 @@ import { TransactionFailedError } from '../errors.ts'
 import { JsonReader, readList } from '../json/read.ts'
 import { NativeAddress, type NativeResult, type NativeUser } from './native-contract.ts'
 import { SystemContract, SystemContractError } from './system-contract.ts'
-import { ownerOfTable } from './table-owner.ts'
+import { checksOnlySigners, ownerOfTable } from './table-owner.ts'
 
 /** A permission of an account. */
 export interface PermissionEntry {
@@ -59,8 +59,21 @@ export class Permission {
     return this.#list(TABLES[kind])
   }
 
-  /** Write a user table. The first grant for a table with an owner lists that owner too, in a transaction before. */
+  /**
+   * Write a user table. The first grant for a table with an owner lists that owner too, in a transaction before. For a table
+   * without an owner it refuses a contract, because the chain would then refuse every write through that contract.
+   */
   async grantUserTable(table: string, account: Address): Promise<NativeResult> {
+    if (
+      isContract(await this.#contract.client.getCode(account)) &&
+      (await checksOnlySigners(this.#contract, table))
+    ) {
+      throw new SystemContractError('grantUserTable', {
+        code: ResultCode.noAuthorized,
+        message: `the table ${table} has no owner, so its list admits only signers, and ${address0x(account)} is a contract`,
+        advice: `grant it to the accounts that call the contract. With the extension safe_rules, type in the console instead: assignTable ${table} ${address0x(account)}`,
+      })
+    }
     const owner = await ownerToKeep(this.#contract, table, account)
     if (owner !== undefined) await this.#insert(table, owner).catch(unlessGranted)
     return this.#insert(table, account)
@@ -197,6 +210,9 @@ export async function ownerToKeep(
   const owner = await ownerOfTable(user.client, table)
   return owner === address0x(account).toLowerCase() ? undefined : owner
 }
+
+/** An account that has delegated to code (EIP-7702) still signs. No contract begins with that byte. */
+const isContract = (code: Uint8Array): boolean => code.length > 0 && code[0] !== 0xef
 
 /** A simultaneous grant may have listed the same account. */
 function unlessGranted(error: unknown): void {
