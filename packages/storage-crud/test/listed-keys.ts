@@ -51,27 +51,30 @@ async function expectKeys(block: PlainBlock, name: string, keys: ReadonlySet<str
 
 /** The storage must be started and empty. */
 export async function expectKeysOfSortedList(storage: TableStorage): Promise<void> {
-  for (const [offset, name] of NAMES.entries()) {
-    const keys = new Set<string>()
-    for (let round = 0; round < 3; round++) {
-      const block = beginBlock({ storage, hash })
-      const table = tableIn(block, name)
-      for (const [at, key] of KEYS.entries()) {
-        if ((at + round + offset) % 3 === 0) {
-          table.remove(key)
-          keys.delete(key)
-        } else if (!keys.has(key)) {
-          table.insert(key, { item: 'pear' })
-          keys.add(key)
-        }
+  for (const name of NAMES) await expectKeysOfBlocks(storage, name)
+}
+
+async function expectKeysOfBlocks(storage: TableStorage, name: string): Promise<void> {
+  const offset = NAMES.indexOf(name)
+  const keys = new Set<string>()
+  for (let round = 0; round < 3; round++) {
+    const block = beginBlock({ storage, hash })
+    const table = tableIn(block, name)
+    for (const [at, key] of KEYS.entries()) {
+      if ((at + round + offset) % 3 === 0) {
+        table.remove(key)
+        keys.delete(key)
+      } else if (!keys.has(key)) {
+        table.insert(key, { item: 'pear' })
+        keys.add(key)
       }
-      const savepoint = block.savepoint()
-      for (const key of KEYS) if (table.remove(key) === 0) table.insert(key, { item: 'fig' })
-      block.rollback(savepoint)
-      await expectKeys(block, name, keys)
-      await block.commit()
-      await expectKeys(block, name, keys)
-      await expectKeys(beginBlock({ storage, hash }), name, keys)
     }
+    const savepoint = block.savepoint()
+    for (const key of KEYS) if (table.remove(key) === 0) table.insert(key, { item: 'fig' })
+    block.rollback(savepoint)
+    await expectKeys(block, name, keys)
+    await block.commit()
+    await expectKeys(block, name, keys)
+    await expectKeys(beginBlock({ storage, hash }), name, keys)
   }
 }

@@ -13,6 +13,7 @@ import {
 } from '@bcos-ts/storage-mongodb/internal'
 import { BSON, type Document, MongoClient } from 'mongodb'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import { expectKeysOfSortedList } from '../../storage-crud/test/listed-keys.ts'
 import { Cluster, hasMongo, HOST, MONGO_NOTE, primaryOf, type Server } from './cluster.ts'
 import { addressAt, startStorage, startView } from './databases.ts'
 import { FORMAT_1_FILE, FORMAT_1_ROWS } from './format-1.ts'

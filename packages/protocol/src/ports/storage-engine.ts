@@ -1,5 +1,5 @@
-import type { ByteText, Logger, Startable } from '@bcos-ts/common'
-import type { RowsOfKey, StorageSnapshot, TableStorage } from './table-storage.ts'
+import type { Logger, Startable } from '@bcos-ts/common'
+import type { StorageSnapshot, TableStorage } from './table-storage.ts'
 
 /** Encrypts entries. `createEntryCipher` of `@bcos-ts/crypto/entry-cipher` creates one. */
 export interface StoreCipher {
