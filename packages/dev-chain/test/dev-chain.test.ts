@@ -473,10 +473,16 @@ it('leaves code or storage out of a prestate', async () => {
       stateOverrides: { [OTHER]: account },
     })
   const [balance, storage] = [expect.any(String), account.stateDiff]
-  expect((await trace({ disableCode: true }))[OTHER]).toEqual({ balance, storage })
-  expect((await trace({ disableStorage: true }))[OTHER]).toEqual({ balance, code: account.code })
+  const codeHash = viem.keccak256('0x60015f55')
+  expect((await trace({ disableCode: true }))[OTHER]).toEqual({ balance, codeHash, storage })
+  expect((await trace({ disableStorage: true }))[OTHER]).toEqual({
+    balance,
+    code: account.code,
+    codeHash,
+  })
   expect((await trace({ diffMode: true, disableCode: true })).pre[OTHER]).toEqual({
     balance,
+    codeHash,
     storage,
   })
   expect((await trace({ diffMode: true, disableStorage: true })).post[OTHER]).toBeUndefined()

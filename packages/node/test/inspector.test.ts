@@ -188,10 +188,11 @@ describe.each([{ hasExtension: false }, { hasExtension: true }])(
         input: `0x${toHex(input)}`,
         ...gas,
       })
-      const log = (address: string, value: number, position: string) => ({
+      const log = (address: string, value: number, position: string, index: string) => ({
         address,
         topics: [expect.any(String)],
         data: word(value),
+        index,
         position,
       })
       expect(trace).toEqual({
@@ -200,7 +201,7 @@ describe.each([{ hasExtension: false }, { hasExtension: true }])(
         to: from,
         value: '0x0',
         gasUsed: `0x${chain.store.block(6)!.receipts[0]!.gasUsed.toString(16)}`,
-        logs: [log(from, 1, '0x0'), log(from, 2, '0x4')],
+        logs: [log(from, 1, '0x0', '0x0'), log(from, 2, '0x4', '0x2')],
         calls: [
           {
             ...frame('CALL', call('set(uint256)', 13n)),
@@ -209,7 +210,11 @@ describe.each([{ hasExtension: false }, { hasExtension: true }])(
             revertReason: 'unlucky',
             output: expect.stringMatching(/^0x08c379a0/),
           },
-          { ...frame('CALL', call('set(uint256)', 7n)), value: '0x0', logs: [log(to, 7, '0x0')] },
+          {
+            ...frame('CALL', call('set(uint256)', 7n)),
+            value: '0x0',
+            logs: [log(to, 7, '0x0', '0x1')],
+          },
           { ...frame('STATICCALL', call('value()')), output: word(7) },
           { ...frame('DELEGATECALL', call('add(uint256)', 1n)), value: '0x0' },
         ],
@@ -230,6 +235,7 @@ describe.each([{ hasExtension: false }, { hasExtension: true }])(
       const account = {
         balance: '0x0',
         code: `0x${toHex(chain.store.codeOf(box))}`,
+        codeHash: `0x${toHex(suite.hash(chain.store.codeOf(box)))}`,
         ...(hasExtension && { nonce: 1 }),
       }
       const before = (value: number) => ({ ...account, storage: { [word(0)]: word(value) } })

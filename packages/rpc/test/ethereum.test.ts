@@ -262,9 +262,34 @@ describe('logs', () => {
     const block = vi.spyOn(node.chain, 'block')
     expect(await count({ topics: [other] })).toBe(0)
     expect(block).not.toHaveBeenCalled()
-    expect(await count({ fromBlock: hex(720) })).toBe(0)
+    expect(await count({ fromBlock: hex(719) })).toBe(6)
     const { logsBloom } = await ask('eth_getBlockByNumber', 'latest')
     expect(logsBloom).toBe(to0x(logBloom(logs, standardSuite)))
+  })
+
+  it('refuse a range with blocks that the node lacks', async () => {
+    const { node, ask } = await serve()
+    const [head, next] = [hex(node.chain.height()), hex(node.chain.height() + 1)]
+    const ranges = [
+      { fromBlock: head, toBlock: next },
+      { fromBlock: next, toBlock: next },
+      { fromBlock: next },
+      { toBlock: next },
+    ]
+    for (const range of ranges) {
+      const refusal = {
+        code: -32_602,
+        message: expect.stringContaining('latest block of this node'),
+      }
+      expect(await ask('eth_getLogs', range)).toEqual(refusal)
+      expect(await ask('eth_getFilterLogs', await ask('eth_newFilter', range))).toEqual(refusal)
+    }
+    expect(await ask('eth_getLogs', { blockHash: `0x${'12'.repeat(32)}` })).toEqual({
+      code: -32_000,
+      message: 'unknown block',
+    })
+    vi.spyOn(node.chain, 'firstBlock').mockReturnValue(20)
+    expect(await ask('eth_getLogs', { fromBlock: hex(19) })).toMatchObject({ code: -32_000 })
   })
 
   it('have limits that name a smaller range, and a filter continues after them', async () => {

@@ -259,27 +259,31 @@ describe('events', () => {
     ])
   })
 
-  it('end with an error where a block cannot be read, and others go on', async () => {
-    const { listener, call, pushes, service, time } = await chainOfLogs()
-    const { chain } = service
-    const read = chain.block.bind(chain)
-    vi.spyOn(chain, 'block').mockImplementation((number) => {
-      if (number === 8) throw new BcosError('STORAGE_CORRUPT', 'damaged', { details: {} })
-      return read(number)
-    })
-    const [a, b] = [listener.connect(), listener.connect()]
-    await call(a, Type.registerEvent, { fromBlock: 6, toBlock: 12 })
-    await call(b, Type.registerEvent, { fromBlock: 9, toBlock: 10 })
-    await time.pass(100)
-    expect(pushes(a)).toEqual([
-      ['f', 0, [6, 7]],
-      ['f', -41_004, null],
-    ])
-    expect(pushes(b)).toEqual([
-      ['f', 0, [9, 10]],
-      ['f', 1, null],
-    ])
-  })
+  it.each(['damaged', 'missing'])(
+    'end with an error at a %s block, and others go on',
+    async (kind) => {
+      const { listener, call, pushes, service, time } = await chainOfLogs()
+      const { chain } = service
+      const read = chain.block.bind(chain)
+      vi.spyOn(chain, 'block').mockImplementation((number) => {
+        if (number === 8 && kind === 'missing') return undefined
+        if (number === 8) throw new BcosError('STORAGE_CORRUPT', 'damaged', { details: {} })
+        return read(number)
+      })
+      const [a, b] = [listener.connect(), listener.connect()]
+      await call(a, Type.registerEvent, { fromBlock: 6, toBlock: 12 })
+      await call(b, Type.registerEvent, { fromBlock: 9, toBlock: 10 })
+      await time.pass(100)
+      expect(pushes(a)).toEqual([
+        ['f', 0, [6, 7]],
+        ['f', -41_004, null],
+      ])
+      expect(pushes(b)).toEqual([
+        ['f', 0, [9, 10]],
+        ['f', 1, null],
+      ])
+    },
+  )
 
   it('reach a thousand filters of a client, and no more', async () => {
     const { listener, call, pushes, append, time } = await chainOfLogs()

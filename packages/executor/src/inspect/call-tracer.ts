@@ -48,19 +48,20 @@ const PANICS: Readonly<Record<number, string>> = {
   0x51: 'uninitialized function',
 }
 
-type Options = Extract<TracerChoice, { name: 'callTracer' }>
+type Options = Extract<TracerChoice, { name: 'callTracer' }> & { readonly firstLogIndex: number }
 
-/** Executes a transaction and returns its trace. */
+/** Executes a transaction and returns its trace and the number of logs in its receipt. */
 export function traceCalls(
   transaction: ExecutableTransaction,
   world: World,
   options: Options,
   budget: TraceBudget,
-): JsonObject {
+): { readonly calls: JsonObject; readonly logCount: number } {
   const tracer = new FrameTracer(options, budget)
   const receipt = executeTransaction(transaction, { ...world, tracer })
   const gas = transaction.ethereum === undefined ? world.txGasLimit : transaction.gas
-  return jsonOf(tracer.tree({ ...transaction, gas }, receipt), world.suite, false)
+  const calls = jsonOf(tracer.tree({ ...transaction, gas }, receipt), world.suite, false)
+  return { calls, logCount: receipt.logs.length }
 }
 
 /** Converts a frame and its calls to geth's JSON. Omits the logs of a failed frame, and of the frames within it. */
@@ -86,10 +87,17 @@ function jsonOf(frame: TracedFrame, suite: CryptoSuite, isUndone: boolean): Json
   }
 }
 
-const logJson = ({ address, topics, data, position }: TracedFrame['logs'][number]): JsonObject => ({
+const logJson = ({
+  address,
+  topics,
+  data,
+  index,
+  position,
+}: TracedFrame['logs'][number]): JsonObject => ({
   address: `0x${address}`,
   topics: topics.map(hex),
   data: hex(data),
+  index: quantity(index),
   position: quantity(position),
 })
 

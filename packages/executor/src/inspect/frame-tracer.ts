@@ -18,8 +18,8 @@ export interface TracedFrame {
   readonly input: Uint8Array
   readonly value: bigint | undefined
   readonly calls: TracedFrame[]
-  /** The frame's logs, including those that are reverted later. `position` is the number of calls that the frame made before a log. */
-  readonly logs: (LogEntry & { readonly position: number })[]
+  /** The frame's logs, including those that are reverted later. `position` is the number of calls that the frame made before a log, and `index` that of the logs before it in its block. */
+  readonly logs: (LogEntry & { readonly index: number; readonly position: number })[]
   /** The address of the code that runs. `undefined` for a failed creation. */
   to: Address | undefined
   gas: bigint
@@ -36,6 +36,8 @@ type Start = Pick<TracedFrame, 'kind' | 'from' | 'to' | 'input' | 'value'>
 interface FrameTracerOptions {
   readonly onlyTopCall?: boolean | undefined
   readonly withLog?: boolean | undefined
+  /** The number of logs of earlier transactions in the block. @default 0 */
+  readonly firstLogIndex?: number | undefined
 }
 
 function frameOf(start: Start): TracedFrame {
@@ -49,10 +51,14 @@ export class FrameTracer implements CallTracer {
   readonly #budget: TraceBudget
   /** The stack of running frames. A frame that `onlyTopCall` leaves out is `undefined`. */
   readonly #open: (TracedFrame | undefined)[] = []
+  /** For each running frame, the index of its first log. The logs after a failed frame continue there. */
+  readonly #firstLogs: number[] = []
+  #nextLog: number
 
   constructor(options: FrameTracerOptions, budget: TraceBudget = new TraceBudget()) {
     this.#options = options
     this.#budget = budget
+    this.#nextLog = options.firstLogIndex ?? 0
   }
 
   /** The frame that is running. */
@@ -72,6 +78,7 @@ export class FrameTracer implements CallTracer {
   }
 
   enter({ kind, sender, recipient, codeAddress, data, value, gas }: VmMessage): void {
+    this.#firstLogs.push(this.#nextLog)
     if (this.#options.onlyTopCall === true && this.#root !== undefined) {
       this.#open.push(undefined)
       return
@@ -106,6 +113,8 @@ export class FrameTracer implements CallTracer {
   }
 
   exit({ status, gasLeft, output, createdAddress }: FrameEnd): void {
+    const firstLog = this.#firstLogs.pop() ?? this.#nextLog
+    if (status !== Status.none) this.#nextLog = firstLog
     const frame = this.#open.pop()
     if (frame === undefined) return
     this.#budget.spend(output.length)
@@ -116,6 +125,7 @@ export class FrameTracer implements CallTracer {
   }
 
   log({ address, topics, data }: LogEntry): void {
+    const index = this.#nextLog++
     const frame = this.current
     if (frame === undefined || this.#options.withLog !== true) return
     this.#budget.add(data.length)
@@ -123,6 +133,7 @@ export class FrameTracer implements CallTracer {
       address,
       topics: topics.map((topic) => new Uint8Array(topic)),
       data: new Uint8Array(data),
+      index,
       position: frame.calls.length,
     })
   }

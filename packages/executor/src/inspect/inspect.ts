@@ -45,7 +45,12 @@ export type Inspection = { readonly block: number } & (
       readonly series: BlockSimulation
       readonly header: SeenHeader
     }
-  | ({ readonly type: 'traceCall'; readonly tracer: TracerChoice } & Simulated)
+  | ({
+      readonly type: 'traceCall'
+      readonly tracer: TracerChoice
+      /** The block after `block`, and the position of the transaction before which the call runs. */
+      readonly within?: { readonly encoded: Uint8Array; readonly position: number }
+    } & Simulated)
   | {
       readonly type: 'traceBlock'
       readonly encoded: Uint8Array
@@ -70,32 +75,61 @@ export function inspect(job: Inspection, source: InspectionSource): InspectionRe
     const code = native.isNative(address) ? NATIVE_CODE : accounts.code(address).bytes
     return { nonce: accounts.nonce(address), balance: accounts.balance(address), code }
   }
-  const simulator = new Simulator(job.simulation, job.header, source)
-  if (job.type !== 'traceCall') return simulator[job.type]()
+  if (job.type === 'traceCall') return traceCall(job, source)
+  return new Simulator(job.simulation, job.header, source)[job.type]()
+}
+
+/** The transactions of a stored block up to the position `end`, and the state on which the first of them runs. */
+function replayOf(encoded: Uint8Array, end: number, source: InspectionSource) {
+  const { suite } = source.world
+  const { header, transactions } = decodeBlock(encoded, suite).block
+  const openParent = worldsAfter(source, header.number - 1, header)
+  return {
+    open(this: void): TrackedWorld {
+      const world = openParent()
+      openConflicts(transactions, world)
+      return world
+    },
+    *calls(this: void): Generator<ExecutableTransaction> {
+      for (const [index, one] of transactions.slice(0, end).entries()) {
+        source.deadline?.check()
+        const call = executableOf(one, suite, header.number)
+        const isOverWorkLimit = index === transactions.length - 1 && isMarked(header, openParent())
+        yield isOverWorkLimit ? { ...call, isOverWorkLimit } : call
+      }
+    },
+  }
+}
+
+function traceCall(
+  { simulation, header, tracer, within }: Extract<Inspection, { type: 'traceCall' }>,
+  source: InspectionSource,
+): JsonObject {
+  const replay = within && replayOf(within.encoded, within.position, source)
+  let earlierLogs = 0
+  const openWithin =
+    replay &&
+    ((): TrackedWorld => {
+      const world = replay.open()
+      earlierLogs = 0
+      for (const call of replay.calls()) earlierLogs += executeTransaction(call, world).logs.length
+      return world
+    })
+  const simulator = new Simulator(simulation, header, source, openWithin)
   const { transaction } = simulator.prepare()
-  return new Tracing(() => simulator.prepare().world, job.tracer).trace(transaction)
+  return new Tracing(() => simulator.prepare().world, tracer, earlierLogs).trace(transaction)
 }
 
 function traceBlock(
   { encoded, tracer, only }: Extract<Inspection, { type: 'traceBlock' }>,
   source: InspectionSource,
 ): readonly JsonObject[] {
-  const { suite } = source.world
-  const { header, transactions } = decodeBlock(encoded, suite).block
-  const open = worldsAfter(source, header.number - 1, header)
-  const tracing = new Tracing(() => {
-    const world = open()
-    openConflicts(transactions, world)
-    return world
-  }, tracer)
+  const { open, calls } = replayOf(encoded, (only ?? Infinity) + 1, source)
+  const tracing = new Tracing(open, tracer)
   const traces: JsonObject[] = []
-  const needed = transactions.slice(0, (only ?? Infinity) + 1)
-  for (const [index, one] of needed.entries()) {
-    source.deadline?.check()
-    const call = executableOf(one, suite, header.number)
-    const isOverWorkLimit = index === transactions.length - 1 && isMarked(header, open())
-    const transaction = isOverWorkLimit ? { ...call, isOverWorkLimit } : call
-    if (only === undefined || index === only) traces.push(tracing.trace(transaction))
+  let index = 0
+  for (const transaction of calls()) {
+    if (only === undefined || index++ === only) traces.push(tracing.trace(transaction))
     else tracing.skip(transaction)
   }
   return traces
@@ -109,8 +143,11 @@ class Tracing {
   /** For `prestateTracer`, a second state that stays one transaction behind, to show the values before the traced one. */
   readonly #before: TrackedWorld
   #last: ExecutableTransaction | undefined
+  /** The number of logs that the block has so far. */
+  #logCount: number
 
-  constructor(open: () => TrackedWorld, choice: TracerChoice) {
+  constructor(open: () => TrackedWorld, choice: TracerChoice, logCount = 0) {
+    this.#logCount = logCount
     this.#choice = choice
     this.#world = open()
     this.#before = choice.name === 'prestateTracer' ? open() : this.#world
@@ -118,7 +155,7 @@ class Tracing {
 
   skip(transaction: ExecutableTransaction): void {
     this.#advance(transaction)
-    executeTransaction(transaction, this.#world)
+    this.#logCount += executeTransaction(transaction, this.#world).logs.length
   }
 
   trace(transaction: ExecutableTransaction): JsonObject {
@@ -129,7 +166,9 @@ class Tracing {
     }
     if (choice.name === 'stepTracer') return traceSteps(transaction, world, choice, this.#budget)
     const changedRows = 'withRows' in choice && watchRows(world.tables, this.#budget)
-    const calls = traceCalls(transaction, world, choice, this.#budget)
+    const options = { ...choice, firstLogIndex: this.#logCount }
+    const { calls, logCount } = traceCalls(transaction, world, options, this.#budget)
+    this.#logCount += logCount
     return changedRows === false ? calls : { ...calls, rows: changedRows() }
   }
 

@@ -55,6 +55,12 @@ export function createInspector(init: InspectorInit): StateInspector {
     const { number, timestamp, gasLimit, sealer, sealerList } = chain.header(block)!
     return { block, simulation, header: { number, timestamp, gasLimit, sealer, sealerList } }
   }
+  const toReplay = (number: number): Uint8Array => {
+    assertKnown(number - 1)
+    const encoded = chain.encodedBlock(number)
+    if (encoded === undefined) throw unknown(number)
+    return encoded
+  }
   const asking = (ask: ReturnType<typeof askFor>): StateInspector => ({
     forClient: (client) => asking(askFor(client)),
     oldestBlock,
@@ -67,13 +73,18 @@ export function createInspector(init: InspectorInit): StateInspector {
     },
     estimateGas: async (one) => ask({ type: 'estimateGas', ...simulated(one) }),
     createAccessList: async (one) => ask({ type: 'createAccessList', ...simulated(one) }),
-    traceCall: async (one, tracer) => ask({ type: 'traceCall', tracer, ...simulated(one) }),
+    traceCall: async (one, tracer, position) => {
+      const job = { type: 'traceCall', tracer, ...simulated(one) } as const
+      if (position === undefined) return ask(job)
+      return ask({
+        ...job,
+        block: one.block - 1,
+        within: { encoded: toReplay(one.block), position },
+      })
+    },
     traceBlock: async (number, tracer, only) => {
       if (number === 0) return []
-      assertKnown(number - 1)
-      const encoded = chain.encodedBlock(number)
-      if (encoded === undefined) throw unknown(number)
-      return ask({ type: 'traceBlock', block: number - 1, encoded, tracer, only })
+      return ask({ type: 'traceBlock', block: number - 1, encoded: toReplay(number), tracer, only })
     },
   })
   return asking(askFor())

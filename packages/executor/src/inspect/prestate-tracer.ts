@@ -2,7 +2,7 @@
  * The accounts and slots that a transaction uses, in the form of geth's `prestateTracer`.
  * @module
  */
-import { EMPTY_BYTES, equalBytes } from '@bcos-ts/common/internal'
+import { equalBytes } from '@bcos-ts/common/internal'
 import { type Address, SystemTableName } from '@bcos-ts/protocol/internal'
 import { ETHEREUM_ACCOUNTS } from '@bcos-ts/protocol/internal/ethereum'
 import type { JsonObject } from '@bcos-ts/protocol/internal/json'
@@ -39,7 +39,8 @@ export function tracePrestate(
   budget: TraceBudget,
 ): JsonObject {
   const [isDiff, hasCode] = [options.diffMode === true, options.disableCode !== true]
-  const { used, created } = accountsUsed(transaction, world)
+  const jsonOf = (account: Partial<Account>): JsonObject => accountJson(account, hasCode, world)
+  const used = accountsUsed(transaction, world)
   const pre: Record<string, JsonObject> = {}
   const post: Record<string, JsonObject> = {}
   for (const address of [...used.keys()].toSorted()) {
@@ -48,18 +49,19 @@ export function tracePrestate(
         ? []
         : [...used.get(address)!].toSorted((a, b) => (a < b ? -1 : 1))
     const old = accountOf(address, slots, before)
-    const code = hasCode ? old.code : EMPTY_BYTES
-    budget.spend(code.length + 100 * slots.length)
-    const isListed = !created.has(address) || !isEmpty(old)
+    budget.spend((hasCode ? old.code.length : 0) + 100 * slots.length)
+    const isListed = options.includeEmpty === true || !isEmpty(old) || old.storage.some(isSet)
+    const { code, ...withoutCode } = old
+    const shown = code.length > 0 ? old : withoutCode
     if (!isDiff) {
-      if (isListed) pre[`0x${address}`] = jsonOf({ ...old, code })
+      if (isListed) pre[`0x${address}`] = jsonOf(shown)
       continue
     }
     const now = accountOf(address, slots, world)
-    const { changed, storage } = differenceOf({ ...old, code }, hasCode ? now : { ...now, code })
+    const { changed, storage } = differenceOf(old, now)
     if (Object.keys(changed).length === 0) continue
-    if (isListed) pre[`0x${address}`] = jsonOf({ ...old, code, storage })
-    const isDestroyed = old.code.length > 0 && isEmpty(now)
+    if (isListed) pre[`0x${address}`] = jsonOf({ ...shown, storage })
+    const isDestroyed = code.length > 0 && isEmpty(now)
     if (!isDestroyed) post[`0x${address}`] = jsonOf(changed)
   }
   return isDiff ? { post, pre } : pre
@@ -83,7 +85,6 @@ function differenceOf(old: Account, now: Account) {
  */
 function accountsUsed(transaction: ExecutableTransaction, world: TrackedWorld) {
   const used = new Map<Address, Set<bigint>>()
-  const created = new Set<Address>()
   const use = (address: Address | undefined, ...slots: readonly bigint[]): void => {
     if (address === undefined) return
     const known = used.get(address) ?? new Set()
@@ -91,11 +92,10 @@ function accountsUsed(transaction: ExecutableTransaction, world: TrackedWorld) {
     for (const slot of slots) known.add(slot)
   }
   const tracer: CallTracer = {
-    enter: ({ kind, recipient, codeAddress }) => {
-      if (kind === 'create' || kind === 'create2') created.add(recipient)
-      else use(codeAddress)
+    enter: ({ kind, codeAddress }) => {
+      if (kind !== 'create' && kind !== 'create2') use(codeAddress)
     },
-    exit: ({ createdAddress }) => void created.add(createdAddress ?? ''),
+    exit: () => {},
     log: () => {},
     destroy: (_, beneficiary) => use(beneficiary),
   }
@@ -109,7 +109,7 @@ function accountsUsed(transaction: ExecutableTransaction, world: TrackedWorld) {
   }
   for (const address of [transaction.origin, transaction.to, world.extension?.coinbase])
     use(address)
-  return { used, created }
+  return used
 }
 
 function accountOf(address: Address, slots: readonly bigint[], { accounts }: World): Account {
@@ -126,10 +126,16 @@ const isSet = ([, value]: Account['storage'][number]): boolean => value !== 0n
 const isEmpty = ({ balance, nonce, code }: Account): boolean =>
   balance === 0n && nonce === 0n && code.length === 0
 
-function jsonOf({ balance, nonce = 0n, code, storage = [] }: Partial<Account>): JsonObject {
+/** Empty code appears as `0x`, which says that it was removed. */
+function accountJson(
+  { balance, nonce = 0n, code, storage = [] }: Partial<Account>,
+  hasCode: boolean,
+  { suite }: World,
+): JsonObject {
   return {
     ...(balance !== undefined && { balance: quantity(balance) }),
-    ...(code !== undefined && code.length > 0 && { code: hex(code) }),
+    ...(code !== undefined && hasCode && { code: hex(code) }),
+    ...(code !== undefined && { codeHash: hex(suite.hash(code)) }),
     ...(nonce > 0n && { nonce: Number(nonce) }),
     ...(storage.length > 0 && {
       storage: Object.fromEntries(storage.map(([slot, value]) => [word(slot), word(value)])),

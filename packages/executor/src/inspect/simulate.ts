@@ -34,8 +34,13 @@ export class Simulator {
   readonly #simulation: Simulation
   readonly #open: () => TrackedWorld
 
-  /** `header` belongs to the block on whose state the simulation runs. */
-  constructor(simulation: Simulation, header: SeenHeader, source: InspectionSource) {
+  /** `header` belongs to the block on whose state the simulation runs. `open` gives another state than that after the block. */
+  constructor(
+    simulation: Simulation,
+    header: SeenHeader,
+    source: InspectionSource,
+    open?: () => TrackedWorld,
+  ) {
     const { block, nextTimestamp, overrides = [] } = simulation
     const seen =
       nextTimestamp === undefined
@@ -48,12 +53,14 @@ export class Simulator {
     )
     this.#simulation = simulation
     const number = simulation.blockOverride?.number ?? seen.number
-    this.#open = worldsAfter(
-      source,
-      block,
-      { ...seen, number },
-      (table, key) => emptied.has(table) && isSlot(key),
-    )
+    this.#open =
+      open ??
+      worldsAfter(
+        source,
+        block,
+        { ...seen, number },
+        (table, key) => emptied.has(table) && isSlot(key),
+      )
   }
 
   /** Opens a fresh state with the overrides applied, and builds the transaction to run on it. */

@@ -108,6 +108,8 @@ export type TracerChoice =
   | {
       readonly name: 'prestateTracer'
       readonly diffMode?: boolean
+      /** Also lists accounts without balance, nonce and code. */
+      readonly includeEmpty?: boolean
       readonly disableCode?: boolean
       readonly disableStorage?: boolean
     }
@@ -143,8 +145,8 @@ export interface StateInspector {
   ): Promise<SimulationResult & { readonly accessList: readonly AccessListEntry[] }>
   /** The results by block and position. */
   simulateBlocks(simulation: BlockSimulation): Promise<readonly (readonly SimulatedCall[])[]>
-  /** The trace in geth's form. */
-  traceCall(simulation: Simulation, tracer: TracerChoice): Promise<JsonObject>
+  /** The trace in geth's form. With `position`, the call runs within its block, before that transaction, and must not replace a whole storage. */
+  traceCall(simulation: Simulation, tracer: TracerChoice, position?: number): Promise<JsonObject>
   /** Executes a block again. Returns the trace of each transaction by position, or only that of position `only`. */
   traceBlock(block: number, tracer: TracerChoice, only?: number): Promise<readonly JsonObject[]>
 }

@@ -6,6 +6,7 @@ import { fromHex, SteadyClock, toHex, whenLoaded } from '@bcos-ts/common/interna
 import { keccak256 } from '@bcos-ts/crypto'
 import type { LogEntry } from '@bcos-ts/protocol'
 import type { JsonObject, JsonValue } from '@bcos-ts/protocol/internal/json'
+import type { BlockStore } from '@bcos-ts/protocol/ports'
 import { VALUE_BYTES } from '../clients/registrations.ts'
 import { type Collect, SharedLimit } from '../shared-limit.ts'
 import { quantity } from '../views/format.ts'
@@ -13,7 +14,7 @@ import type { BloomIndex } from './bloom-index.ts'
 import type { Context } from './context.ts'
 import { invalidParams, overLimit, refused } from './errors.ts'
 import { blockBloom, BLOOM_BYTES, type ListedBlock, listedBlock } from './listed-block.ts'
-import { knownBlock, listOf, optional, readAddress, readBlockNumber, readHash } from './params.ts'
+import { findBlock, listOf, optional, readAddress, readBlockNumber, readHash } from './params.ts'
 import { logView } from './views.ts'
 
 const RANGE_MAX = 100_000
@@ -177,16 +178,26 @@ function rangeOf({ group: { chain } }: Context, filter: JsonObject): readonly [n
     if ((fromBlock ?? toBlock) !== null) {
       throw invalidParams('cannot specify both blockHash and fromBlock/toBlock')
     }
-    const number = knownBlock(chain, { blockHash })
+    const number = findBlock(chain, { blockHash })
+    if (number === undefined) throw refused('unknown block')
     return [number, number]
   }
   const from = readBlockNumber(chain, fromBlock, 'fromBlock')
   const to = readBlockNumber(chain, toBlock, 'toBlock')
-  // Clients that follow the chain ask from the block after the latest one.
-  if (from > to && to !== chain.height()) {
-    throw invalidParams('invalid block range: fromBlock is after toBlock')
+  if (from > to) {
+    const latest = `the latest block of this node is ${chain.height()}`
+    throw invalidParams(`invalid block range: fromBlock is after toBlock; ${latest}`)
   }
-  return [from, Math.min(to, chain.height())]
+  assertReached(chain, to)
+  return [from, to]
+}
+
+/** A client may know the height from a faster node, and would take a shortened range for the whole one. */
+function assertReached(chain: BlockStore, block: number): void {
+  if (block <= chain.height()) return
+  throw invalidParams(
+    `block range extends beyond current head block: the latest block of this node is ${chain.height()}`,
+  )
 }
 
 /** All logs of a filter, or an error that names a range within the limits. */
@@ -207,5 +218,7 @@ export async function allLogs(
   }
   const { logs, next, limit } = await scanLogs(context, index, { criteria, from, to })
   if (limit !== undefined) throw overLimit(`${limit}; ${advice(next - 1)}`)
+  // A development chain can go back during the search.
+  assertReached(context.group.chain, to)
   return logs
 }

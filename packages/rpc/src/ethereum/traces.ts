@@ -3,10 +3,11 @@
  * @module
  */
 import type { JsonObject, JsonValue } from '@bcos-ts/protocol/internal/json'
-import type { TracerChoice } from '@bcos-ts/protocol/internal/ports'
+import type { Simulation, TracerChoice } from '@bcos-ts/protocol/internal/ports'
+import { quantity } from '../views/format.ts'
 import { findMined } from './blocks.ts'
 import type { Context, Methods, Params } from './context.ts'
-import { refused } from './errors.ts'
+import { invalidParams, refused } from './errors.ts'
 import { listedBlock } from './listed-block.ts'
 import {
   knownBlock,
@@ -19,6 +20,22 @@ import {
 } from './params.ts'
 import { inspectorOf, simulationOf } from './state.ts'
 
+/** `timeout` and `reexec` change no trace. Tools send the options of steps with every tracer. */
+const TRACE_OPTIONS = [
+  ['tracer', 'tracerConfig', 'timeout', 'reexec', 'limit'],
+  ['disableStack', 'disableStorage', 'enableMemory', 'disableMemory'],
+  ['enableReturnData', 'disableReturnData'],
+].flat()
+const CALL_OPTIONS = [...TRACE_OPTIONS, 'stateOverrides', 'blockOverrides', 'txIndex']
+
+/** A trace without an option that the client has set would pass for the one that it has asked for. */
+function assertKnown(options: JsonObject, known: readonly string[], subject: string): void {
+  for (const [key, value] of Object.entries(options)) {
+    if (value === null || value === false || known.includes(key)) continue
+    throw invalidParams(`${subject} has no option "${key.slice(0, 40)}"`)
+  }
+}
+
 function readOptions(value: JsonValue | undefined): JsonObject {
   return optional(readObject, value, 'trace options') ?? {}
 }
@@ -29,27 +46,37 @@ function readStepTracer(options: JsonObject): TracerChoice {
     name: 'stepTracer',
     disableStack: flag('disableStack'),
     disableStorage: flag('disableStorage'),
-    // Older tools use the second form.
+    // Older tools use the second forms.
     enableMemory: flag('enableMemory') || options['disableMemory'] === false,
-    enableReturnData: flag('enableReturnData'),
+    enableReturnData: flag('enableReturnData') || options['disableReturnData'] === false,
     limit: Number(optional(readQuantity, options['limit'], 'limit') ?? 0),
   }
 }
 
-function readTracer(value: JsonValue | undefined): TracerChoice {
-  const { tracer: name, tracerConfig } = readOptions(value)
-  if ((name ?? '') === '') return readStepTracer(readOptions(value))
+function readTracer(value: JsonValue | undefined, known = TRACE_OPTIONS): TracerChoice {
+  const options = readOptions(value)
+  assertKnown(options, known, 'this method')
+  const { tracer: name, tracerConfig } = options
   const config = optional(readObject, tracerConfig, 'tracerConfig') ?? {}
   const flag = (key: string): boolean => readFlag(config[key], key)
+  if ((name ?? '') === '') {
+    assertKnown(config, [], 'tracerConfig without a tracer')
+    return readStepTracer(options)
+  }
   if (name === 'prestateTracer') {
+    assertKnown(config, ['diffMode', 'includeEmpty', 'disableCode', 'disableStorage'], name)
+    const [diffMode, includeEmpty] = [flag('diffMode'), flag('includeEmpty')]
+    if (diffMode && includeEmpty) throw invalidParams('set either diffMode or includeEmpty')
     return {
       name,
-      diffMode: flag('diffMode'),
+      diffMode,
+      includeEmpty,
       disableCode: flag('disableCode'),
       disableStorage: flag('disableStorage'),
     }
   }
   if (name === 'callTracer') {
+    assertKnown(config, ['onlyTopCall', 'withLog'], name)
     return { name, onlyTopCall: flag('onlyTopCall'), withLog: flag('withLog') }
   }
   throw unexpected(name, 'tracer', '"callTracer" or "prestateTracer", or none for the steps')
@@ -65,6 +92,34 @@ async function traceBlock(context: Context, [given, options]: Params): Promise<J
     txHash: `0x${transaction.hashText}`,
     result: traces[position],
   }))
+}
+
+function traceCall(context: Context, [call, block, options]: Params): Promise<JsonValue> {
+  const tracer = readTracer(options, CALL_OPTIONS)
+  const { stateOverrides, blockOverrides, txIndex } = readOptions(options)
+  const index = optional(readQuantity, txIndex, 'txIndex')
+  // With a number instead of a tag, the call sees the time of its block, and stays in it after a commit.
+  const at = index === undefined ? block : quantity(knownBlock(context.group.chain, block))
+  const simulation = simulationOf(context, [call, at, stateOverrides, blockOverrides])
+  const position = index === undefined ? undefined : positionOf(context, simulation, index)
+  return inspectorOf(context).traceCall(simulation, tracer, position)
+}
+
+/** The position in the stored block of the transaction that Ethereum's methods list at an index. */
+function positionOf(
+  context: Context,
+  { block, overrides = [] }: Simulation,
+  index: bigint,
+): number {
+  if (overrides.some(({ replacesStorage }) => replacesStorage === true))
+    throw invalidParams('with txIndex, override slots with "stateDiff" instead of "state"')
+  if (block === 0) throw refused('no transaction in genesis')
+  const { transactions } = listedBlock(context, block)
+  const position = transactions[Number(index)]?.position ?? (index === 0n ? 0 : undefined)
+  if (position !== undefined) return position
+  throw refused(
+    `transaction index ${index} out of range: block ${block} has ${transactions.length} transactions`,
+  )
 }
 
 export const traceMethods: Methods = {
@@ -87,13 +142,5 @@ export const traceMethods: Methods = {
       return traces.at(-1) ?? null
     },
   },
-  debug_traceCall: {
-    access: 'trace',
-    target: 'group',
-    run: (context, [call, block, options]) => {
-      const { stateOverrides, blockOverrides } = readOptions(options)
-      const simulation = simulationOf(context, [call, block, stateOverrides, blockOverrides])
-      return inspectorOf(context).traceCall(simulation, readTracer(options))
-    },
-  },
+  debug_traceCall: { access: 'trace', target: 'group', run: traceCall },
 }

@@ -13,6 +13,7 @@ import { EventCode } from '@bcos-ts/protocol/internal/channel'
 import { compactJson, type JsonObject } from '@bcos-ts/protocol/internal/json'
 import type { BlockStore, NodeService } from '@bcos-ts/protocol/ports'
 import { type Registrations, type Release, VALUE_BYTES } from '../clients/registrations.ts'
+import { RpcError } from '../errors.ts'
 import { logView, quantity } from '../views/format.ts'
 import { type EventRequest, isMatch, type LogPattern, parseEventRequest } from './filter.ts'
 
@@ -341,7 +342,8 @@ function waiting({ filters, groupId }: Watch, height: number): readonly EventSub
 function matches(chain: BlockStore, number: number, pattern: LogPattern): JsonObject[] {
   const block = chain.block(number)
   const hash = chain.hashOf(number)
-  return block === undefined || hash === undefined ? [] : matchesIn(block, hash, pattern)
+  if (block === undefined || hash === undefined) throw new RpcError('RPC_BLOCK_NUMBER_NOT_FOUND')
+  return matchesIn(block, hash, pattern)
 }
 
 function matchesIn(block: Block, hash: Uint8Array, pattern: LogPattern): JsonObject[] {

@@ -108,7 +108,7 @@ function inspectorOn(scheduler: CallScheduler, chain: InspectedChain): StateInsp
       scheduler.run({
         client,
         kind: kindOfInspection(job),
-        isLarge: job.type === 'traceBlock',
+        isLarge: job.type === 'traceBlock' || 'within' in job,
         fields: { type: job.type, block: job.block },
         inline: (deadline) => inspectUntil(job, sourceOf(chain, deadline)),
         ask: (one, { limitMs, memoryMiB }) =>
