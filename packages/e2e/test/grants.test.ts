@@ -94,7 +94,7 @@ it('lets no stranger write or take the table of a contract, and takes a grant to
   )
   await expect(
     new Permission({ client, account: stranger }).grantUserTable('t_log', stranger.address),
-  ).rejects.toMatchObject({ code: 'SDK_SYSTEM_CONTRACT_ERROR' })
+  ).rejects.toMatchObject({ code: 'SDK_TRANSACTION_FAILED' })
   await new Permission(admin).grantUserTable('t_log', contract.address)
   await new Permission(admin).grantUserTable('t_later', contract.address)
   expect((await contract.send('add')).values).toEqual([1n])
