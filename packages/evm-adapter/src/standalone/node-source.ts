@@ -6,11 +6,11 @@ import { recordOf, to0x } from '@bcos-ts/common/internal'
 import { ForkNodeError } from '../errors.ts'
 import type { Accounts } from './memory-accounts.ts'
 import { type RpcEndpoint, type RpcRequest, sendAll, toResult } from './rpc-batches.ts'
-import {
-  type PredictedAccess,
-  type PredictedCall,
-  type PredictingSource,
-  type SourceAccount,
+import type {
+  PredictedAccess,
+  PredictedCall,
+  PredictingSource,
+  SourceAccount,
 } from './state-source.ts'
 
 /** A larger list of a node is cut. */
