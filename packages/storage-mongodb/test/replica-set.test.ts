@@ -90,6 +90,7 @@ describe.skipIf(!hasMongo)(`a replica set with users and TLS${MONGO_NOTE}`, () =
         'foreign',
         'former',
         'damaged',
+        'keys',
         'cells',
         'votes',
         'behind',
