@@ -13,6 +13,7 @@ import {
 } from '@bcos-ts/storage-mongodb/internal'
 import { BSON, type Document, MongoClient } from 'mongodb'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import { expectKeysOfSortedList } from '../../storage-crud/test/listed-keys.ts'
 import { Cluster, hasMongo, HOST, MONGO_NOTE, primaryOf, type Server } from './cluster.ts'
 import { addressAt, startStorage, startView } from './databases.ts'
 import { FORMAT_1_FILE, FORMAT_1_ROWS } from './format-1.ts'
@@ -89,6 +90,7 @@ describe.skipIf(!hasMongo)(`a replica set with users and TLS${MONGO_NOTE}`, () =
         'foreign',
         'former',
         'damaged',
+        'keys',
         'cells',
         'votes',
         'behind',
@@ -134,6 +136,12 @@ describe.skipIf(!hasMongo)(`a replica set with users and TLS${MONGO_NOTE}`, () =
     await expect(startStorage(addressOf('fruit'), { owner: 'node1' })).rejects.toMatchObject({
       code: 'STORAGE_OTHER_OWNER',
     })
+  })
+
+  it('list their keys like a sorted list', async () => {
+    const storage = await startStorage(addressOf('keys'))
+    await expectKeysOfSortedList(storage)
+    await storage.stop()
   })
 
   it('names a changed document, and writes no block after its rows were dropped', async () => {

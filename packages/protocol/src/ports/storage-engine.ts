@@ -1,6 +1,6 @@
-import type { ByteText, Logger, Startable } from '@bcos-ts/common'
+import type { Logger, Startable } from '@bcos-ts/common'
 import type { BlockBytes } from '../codec/block-parts.ts'
-import type { RowsOfKey, StorageSnapshot, TableStorage } from './table-storage.ts'
+import type { StorageSnapshot, TableStorage } from './table-storage.ts'
 
 /** Encrypts entries. `createEntryCipher` of `@bcos-ts/crypto/entry-cipher` creates one. */
 export interface StoreCipher {
@@ -71,8 +71,6 @@ export interface EngineStorage extends TableStorage {
   }
   /** Of a storage that several machines can open: which of them has moved the group to another one. Empty for none. */
   readonly movedBy?: { read(): string; write(place: string): Promise<void> }
-  /** The rows of a table by ascending key, from a key on, where a snapshot costs too much. Later keys may show later blocks. */
-  rowsOf?(table: string, from: ByteText): AsyncIterable<RowsOfKey>
   /** Frees the space of replaced values. */
   compact?(): Promise<void>
 }
