@@ -31,6 +31,11 @@ export interface TxPoolInit {
 export interface TxPoolComponents extends SenderRules {
   readonly suite: CryptoSuite
   readonly chain: Pick<BlockStore, 'height' | 'nonces' | 'onCommit'> & EthereumChain
+  /**
+   * For a development chain that returns to earlier blocks: the greatest height that it has had. Its clients still choose
+   * block limits by that height. @default the height of `chain`
+   */
+  readonly highest?: () => number
   /** Clock for the expiry of transactions. */
   readonly clock: Clock
   readonly timers: Timers

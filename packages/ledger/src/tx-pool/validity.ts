@@ -114,7 +114,8 @@ export class Validity {
    */
   #refusalOfLimit(blockLimit: number): ImportResult | undefined {
     const height = this.#components.chain.height()
-    const isInWindow = blockLimit > height && blockLimit <= height + BLOCK_LIMIT_WINDOW
+    const highest = this.#components.highest?.() ?? height
+    const isInWindow = blockLimit > height && blockLimit <= highest + BLOCK_LIMIT_WINDOW
     return isInWindow ? undefined : PoolResult.blockLimit
   }
 

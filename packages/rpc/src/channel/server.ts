@@ -196,6 +196,11 @@ export class ChannelServer implements Startable {
     await Promise.all(this.#init.listeners.map((listener) => listener.close()))
   }
 
+  /** Tells the event filters that the blocks after `height` no longer exist. For development chains. */
+  rewind(groupId: number, height: number): void {
+    this.#events.rewind(groupId, height)
+  }
+
   #accept(connection: ClientConnection): void {
     const session = new ChannelSession(connection, {
       ...this.#parts,

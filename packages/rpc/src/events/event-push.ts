@@ -64,9 +64,13 @@ interface ActiveFilter {
   readonly filterId: string
   readonly subscriber: EventSubscriber
   readonly pattern: LogPattern
+  /** 0 for a filter that has begun with the latest block. */
+  readonly fromBlock: number
   readonly toBlock: number
   readonly release: Release
   nextBlock: number
+  /** The client has logs of blocks before this one only. */
+  sentBefore?: number
   /** Its next block is being loaded. */
   isWaiting?: boolean
 }
@@ -114,7 +118,8 @@ export class EventPush {
       evict: () => this.#evict(filter, groupId),
     })
     if (typeof release === 'string') return release
-    const filter: ActiveFilter = { filterId, pattern, subscriber, release, ...range }
+    const fromBlock = request.fromBlock ?? 0
+    const filter: ActiveFilter = { filterId, pattern, subscriber, release, fromBlock, ...range }
     const watch = this.#watchOf(groupId, chain)
     watch.filters.add(filter)
     this.#schedulePass(watch)
@@ -148,6 +153,18 @@ export class EventPush {
     watch.chain = chain
     watch.stop = chain?.onCommit(() => this.#schedulePass(watch)) ?? (() => {})
     this.#schedulePass(watch)
+  }
+
+  /** The blocks after `height` no longer exist. A filter that has sent their logs ends, and the others search their successors. */
+  rewind(groupId: number, height: number): void {
+    for (const filter of this.#watches.get(groupId)?.filters ?? []) {
+      if ((filter.sentBefore ?? 0) <= height + 1) {
+        filter.nextBlock = Math.min(filter.nextBlock, Math.max(filter.fromBlock, height + 1))
+        continue
+      }
+      filter.release()
+      this.#evict(filter, groupId)
+    }
   }
 
   /** Permissions may have changed, and rates recover: resumes paused filters even without a new block. */
@@ -269,7 +286,10 @@ export class EventPush {
     const push = (found: JsonObject[] | null, result: number): void => {
       subscriber.push(compactJson({ filterID: filterId, logs: found, result }), watch.groupId)
     }
-    if (logs.length > 0) push(logs, 0)
+    if (logs.length > 0) {
+      push(logs, 0)
+      filter.sentBefore = Number(logs.at(-1)?.['blockNumber']) + 1
+    }
     if (damage !== undefined) {
       push(null, EventCode.invalidResponse)
       return false
