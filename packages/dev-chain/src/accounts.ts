@@ -20,6 +20,12 @@ export function devOwnerKeys(suite: CryptoSuite): readonly Uint8Array[] {
   return [devAccountOf(suite, 0), ...ofEthereum].map(({ secretKey }) => secretKey)
 }
 
+/** The keys of the first accounts of `startDevNode`, by address. */
+export function devNodeKeys(suite: CryptoSuite, count: number): ReadonlyMap<Address, KeyPair> {
+  const accounts = Array.from({ length: count }, (_, index) => devAccountOf(suite, index))
+  return new Map(accounts.map(({ address, secretKey }) => [address, suite.keyPair(secretKey)]))
+}
+
 /** The keys of the first accounts of the phrase (BIP-39, BIP-32), by address. */
 export function wellKnownKeys(suite: CryptoSuite, count: number): ReadonlyMap<Address, KeyPair> {
   // An extended key is the secret key and the chain code.

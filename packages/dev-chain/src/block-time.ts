@@ -1,8 +1,8 @@
 import type { Clock } from '@bcos-ts/common'
 import { invalidParams } from '@bcos-ts/rpc/ethereum'
 
-/** Headers have milliseconds in 63 bits, and libraries read seconds as numbers. */
-const SECONDS_MAX = BigInt(Number.MAX_SAFE_INTEGER)
+/** Headers have milliseconds in 63 bits, and libraries read times as numbers. */
+const TICKS_MAX = BigInt(Number.MAX_SAFE_INTEGER)
 
 /** The clock at a snapshot. */
 export interface TimeMark {
@@ -10,17 +10,24 @@ export interface TimeMark {
   readonly fixed: bigint | undefined
 }
 
-/** The times of blocks, in seconds. As with Hardhat, each block is later than its parent. */
+/** The times of blocks, in ticks: the unit of `block.timestamp`. As with Hardhat, each block is later than its parent. */
 export class BlockTime {
+  /** 1000 where contracts see seconds, and 1 on a chain of 2.x. */
+  readonly tickMs: bigint
   readonly #clock: Clock
   readonly #latest: () => bigint
   #offset = 0n
   #fixed: bigint | undefined
 
-  /** `latest` returns the time of the latest block. */
-  constructor(clock: Clock, latest: () => bigint) {
+  /** `latestMs` returns the time in the header of the latest block. */
+  constructor(clock: Clock, tickMs: bigint, latestMs: () => bigint) {
+    this.tickMs = tickMs
     this.#clock = clock
-    this.#latest = latest
+    this.#latest = () => latestMs() / tickMs
+  }
+
+  get ticksPerSecond(): bigint {
+    return 1000n / this.tickMs
   }
 
   get next(): bigint {
@@ -29,17 +36,15 @@ export class BlockTime {
     return this.#now > least ? this.#now : least
   }
 
-  /** Returns the time of a new block. The clock continues from there. */
-  take(): bigint {
-    const { next } = this
-    this.returnTo({ now: next, fixed: undefined })
-    return next
+  /** A block has got this time. The clock continues from there. */
+  continueFrom(time: bigint): void {
+    this.returnTo({ now: time, fixed: undefined })
   }
 
   /** Returns how far the clock is ahead. */
-  increase(seconds: bigint): bigint {
-    assertInRange(this.#now + seconds)
-    return (this.#offset += seconds)
+  increase(ticks: bigint): bigint {
+    assertInRange(this.#now + ticks)
+    return (this.#offset += ticks)
   }
 
   /** Sets the clock, and returns by how much it has moved forward. */
@@ -48,7 +53,7 @@ export class BlockTime {
     const [latest, step] = [this.#latest(), time - this.#now]
     if (time < latest)
       throw invalidParams(`timestamp ${time} is before that of the latest block, ${latest}`)
-    this.returnTo({ now: time, fixed: undefined })
+    this.continueFrom(time)
     return step > 0n ? step : 0n
   }
 
@@ -71,10 +76,10 @@ export class BlockTime {
   }
 
   get #now(): bigint {
-    return BigInt(Math.floor(this.#clock.nowMs() / 1000)) + this.#offset
+    return BigInt(Math.floor(this.#clock.nowMs())) / this.tickMs + this.#offset
   }
 }
 
 function assertInRange(time: bigint): void {
-  if (time > SECONDS_MAX) throw invalidParams(`timestamp ${time} is above ${SECONDS_MAX}`)
+  if (time > TICKS_MAX) throw invalidParams(`timestamp ${time} is above ${TICKS_MAX}`)
 }

@@ -53,7 +53,6 @@ export function withConsoleLog(
   onLog: (line: string) => void,
 ): VirtualMachine {
   const inner = vm.ofEthereum?.()
-  if (inner === undefined) return vm
   const types = typesBySelector(suite)
   const watched = (frame: VmFrame): VmFrame => ({
     resume: (result) => frame.resume(result),
@@ -66,9 +65,13 @@ export function withConsoleLog(
       return turn
     },
   })
-  const machine: EthereumMachine = {
+  const machine: EthereumMachine | undefined = inner && {
     name: inner.name,
     start: (...all) => watched(inner.start(...all)),
   }
-  return { name: vm.name, start: (...all) => vm.start(...all), ofEthereum: () => machine }
+  return {
+    name: vm.name,
+    start: (...all) => watched(vm.start(...all)),
+    ...(machine && { ofEthereum: () => machine }),
+  }
 }

@@ -1,5 +1,6 @@
 /**
- * The methods with which tests control blocks, time and state, under the names of Hardhat and anvil.
+ * The methods with which tests control blocks, time and state, under the names of Hardhat and anvil. Like all
+ * methods of Ethereum they count seconds, also on a chain of 2.x.
  * @module
  */
 import { systemRandom, to0x } from '@bcos-ts/common'
@@ -19,14 +20,13 @@ import {
   refused,
 } from '@bcos-ts/rpc/internal/ethereum'
 import { EVERYBODY } from './accounts.ts'
-import type { Ledger, Snapshot } from './ledger.ts'
-import type { Miner } from './miner.ts'
+import type { Ledger } from './ledger.ts'
+import { BLOCKS_MAX, type Miner } from './miner.ts'
+import type { Snapshots } from './snapshots.ts'
 
 type Given = JsonValue | undefined
 type Methods = Readonly<Record<string, (params: Params) => JsonValue | Promise<JsonValue>>>
 
-/** Every block is real and stays in memory. */
-const BLOCKS_MAX = 250_000n
 const NONCE_MAX = 2n ** 64n - 1n
 /** anvil counts intervals in seconds, and Hardhat in milliseconds. */
 const INTERVAL_MS_MIN = 100
@@ -41,8 +41,7 @@ export interface Controls {
   readonly impersonated: Set<string>
   readonly clientVersion: string
   readonly chainId: number
-  /** Called after the chain has gone back. */
-  readonly onReturn: () => void
+  readonly snapshots: Snapshots
 }
 
 /** Tools also send times and counts as decimal text. */
@@ -60,26 +59,13 @@ function atMost(limit: bigint, value: bigint, name: string): bigint {
 const newInstanceId = (): string => to0x(systemRandom.bytes(32))
 
 function snapshotMethods(controls: Controls): Methods {
-  const { ledger, miner, impersonated, onReturn, clientVersion, chainId } = controls
+  const { ledger, miner, impersonated, snapshots, clientVersion, chainId } = controls
   let instanceId = newInstanceId()
-  const start = ledger.snapshot()
-  const snapshots = new Map<bigint, Snapshot>()
-  let lastId = 0n
-  const returnTo = (snapshot: Snapshot, firstInvalid: bigint): true => {
-    for (const id of snapshots.keys()) if (id >= firstInvalid) snapshots.delete(id)
-    ledger.returnTo(snapshot)
-    onReturn()
-    return true
-  }
   return {
-    snapshot: () => {
-      snapshots.set((lastId += 1n), ledger.snapshot())
-      return `0x${lastId.toString(16)}`
-    },
+    snapshot: () => snapshots.take(),
     revert: ([given]) => {
       const id = readCount(given, 'snapshot id')
-      const snapshot = snapshots.get(id)
-      return snapshot !== undefined && returnTo(snapshot, id)
+      return snapshots.revert(id) && snapshots.discard(id)
     },
     // Hardhat's signers estimate gas unless a node has this method.
     metadata: () => ({
@@ -97,34 +83,33 @@ function snapshotMethods(controls: Controls): Methods {
       impersonated.clear()
       miner.isAutomatic = true
       miner.setInterval(0)
-      return returnTo(start, 0n)
+      snapshots.reset()
+      return true
     },
   }
 }
 
 function blockMethods({ ledger, miner }: Controls): Methods {
+  const second = ledger.time.ticksPerSecond
   return {
     mine: async ([count, interval]) => {
-      const blocks = atMost(BLOCKS_MAX, optional(readCount, count, 'count') ?? 1n, 'count')
+      const blocks = atMost(BigInt(BLOCKS_MAX), optional(readCount, count, 'count') ?? 1n, 'count')
       const seconds = optional(readCount, interval, 'interval') ?? 1n
-      await miner.mine(Number(blocks), seconds === 0n ? 1n : seconds)
+      await miner.mine(Number(blocks), seconds === 0n ? 1n : second * seconds)
       return true
     },
-    increaseTime: ([seconds]) => String(ledger.time.increase(readCount(seconds, 'seconds'))),
+    increaseTime: ([seconds]) =>
+      String(ledger.time.increase(second * readCount(seconds, 'seconds')) / second),
     setNextBlockTimestamp: ([given]) => {
-      ledger.time.setNext(readCount(given, 'timestamp'))
-      return String(ledger.time.next)
+      ledger.time.setNext(second * readCount(given, 'timestamp'))
+      return String(ledger.time.next / second)
     },
     setTime: ([given]) => {
       const time = readCount(given, 'time')
-      return Number(ledger.time.set(time > TIME_SECONDS_MAX ? time / 1000n : time))
-    },
-    setNextBlockBaseFeePerGas: async ([wei]) => {
-      await ledger.configure(
-        GAS_PRICE_KEY,
-        atMost(2n ** 256n - 1n, readCount(wei, 'base fee'), 'base fee'),
+      return Number(
+        ledger.time.set(time > TIME_SECONDS_MAX ? time / ledger.time.tickMs : second * time) /
+          second,
       )
-      return true
     },
     setBlockGasLimit: async ([given]) => {
       const gas = atMost(GAS_LIMIT.max, readCount(given, 'gas limit'), 'gas limit')
@@ -151,12 +136,20 @@ function blockMethods({ ledger, miner }: Controls): Methods {
   }
 }
 
+/** Only a group with the extension `ethereum` has these accounts and prices. */
 function accountMethods({ ledger, impersonated }: Controls): Methods {
   const edit = async (address: Given, change: Omit<AccountOverride, 'address'>): Promise<true> => {
     await ledger.edit({ ...change, address: readAddress(address, 'address') })
     return true
   }
   return {
+    setNextBlockBaseFeePerGas: async ([wei]) => {
+      await ledger.configure(
+        GAS_PRICE_KEY,
+        atMost(2n ** 256n - 1n, readCount(wei, 'base fee'), 'base fee'),
+      )
+      return true
+    },
     impersonateAccount: ([address]) => {
       impersonated.add(readAddress(address, 'address'))
       return true
@@ -180,11 +173,11 @@ function accountMethods({ ledger, impersonated }: Controls): Methods {
 
 /** Each method has the prefixes `evm_`, `hardhat_` and `anvil_`. Only `evm_mine` differs from its twins. */
 export function controlMethods(controls: Controls): Methods {
-  const { ledger } = controls
+  const { ledger, miner } = controls
   const all = {
     ...snapshotMethods(controls),
     ...blockMethods(controls),
-    ...accountMethods(controls),
+    ...(ledger.hasEthereum && accountMethods(controls)),
   }
   const named = ['evm', 'hardhat', 'anvil'].flatMap((prefix) =>
     Object.entries(all).map(([name, run]) => [`${prefix}_${name}`, run] as const),
@@ -193,8 +186,8 @@ export function controlMethods(controls: Controls): Methods {
     ...Object.fromEntries(named),
     evm_mine: async ([given]) => {
       const time = optional(readCount, given, 'timestamp')
-      if (time !== undefined) ledger.time.setNext(time)
-      await ledger.mine()
+      if (time !== undefined) ledger.time.setNext(ledger.time.ticksPerSecond * time)
+      await miner.mine(1)
       return '0x0'
     },
   }

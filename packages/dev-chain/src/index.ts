@@ -1,5 +1,5 @@
 /**
- * A development chain for Ethereum's tools, in this process and in memory.
+ * A chain for tests, with snapshots and time travel, in this process and in memory: for Ethereum's tools, or of 2.x.
  *
  * @example
  * ```ts
@@ -11,4 +11,6 @@
  * ```
  * @module
  */
-export { type DevChainInit, startDevChain } from './start-dev-chain.ts'
+export type { ChainControls } from './chain-controls.ts'
+export type { DevChainInit } from './open-dev-chain.ts'
+export { type DevChain, startDevChain } from './start-dev-chain.ts'

@@ -3,5 +3,5 @@
  * @module
  */
 export * from './index.ts'
-export { DEV_CHAIN_ID } from './start-dev-chain.ts'
+export { DEV_CHAIN_ID } from './open-dev-chain.ts'
 export { devOwnerKeys } from './accounts.ts'

@@ -1,4 +1,11 @@
-import { assert, Emitter, systemClock, systemTimers, toHex } from '@bcos-ts/common/internal'
+import {
+  assert,
+  Emitter,
+  isBcosError,
+  systemClock,
+  systemTimers,
+  toHex,
+} from '@bcos-ts/common/internal'
 import { applyOverride, createBlockExecutor, leastGas } from '@bcos-ts/executor/internal'
 import { createTxPool, openBlockStore, type RunningTxPool } from '@bcos-ts/ledger/internal'
 import {
@@ -18,11 +25,13 @@ import {
   GAS_PRICE_KEY,
   TOTAL_SUPPLY_KEY,
 } from '@bcos-ts/protocol/internal/ethereum'
+import { namesTransaction } from '@bcos-ts/protocol/internal/parts'
 import type {
   AccountOverride,
   BlockCommitted,
   BlockExecutor,
   BlockStore,
+  ExecutedBlock,
   StateInspector,
   SubmissionOutcome,
   TrackedTables,
@@ -42,6 +51,8 @@ export interface LedgerInit extends Pick<InspectedChain, 'world' | 'stateHash'> 
   /** With block 0. */
   readonly storage: VersionedStorage
   readonly sealer: KeyPair
+  readonly hasEthereum: boolean
+  readonly hasCppMembers: boolean
   readonly onLog?: ((line: string) => void) | undefined
 }
 
@@ -68,6 +79,8 @@ export class Ledger {
   readonly #waiters = new WeakMap<Transaction, (outcome: SubmissionOutcome) => void>()
   #store: BlockStore
   #pool: RunningTxPool
+  /** The greatest height so far, also of blocks that a return has discarded. */
+  #highest = 0
 
   constructor(init: LedgerInit) {
     const { storage, world } = init
@@ -82,7 +95,11 @@ export class Ledger {
         return this.#pool.submit(transaction, (outcome) => this.#tell(transaction, outcome))
       },
     })
-    this.time = new BlockTime(systemClock, () => this.#store.head().timestamp / 1000n)
+    this.time = new BlockTime(
+      systemClock,
+      init.hasEthereum ? 1000n : 1n,
+      () => this.#store.head().timestamp,
+    )
     const openTables = (parent: number): TrackedTables => this.#openTables(parent)
     const logging =
       init.onLog === undefined
@@ -100,36 +117,24 @@ export class Ledger {
     }
   }
 
+  get hasEthereum(): boolean {
+    return this.#init.hasEthereum
+  }
+
   /** Whether a block would have transactions. */
   get hasWork(): boolean {
     return this.#pool.fetch(1, NOTHING).length > 0
   }
 
   /** Makes one block, which may be empty. */
-  async mine(): Promise<Block> {
-    const { world, sealer } = this.#init
-    const { suite, rules } = world
-    const store = this.#store
-    const limit = Number(store.systemConfig('tx_count_limit')?.value ?? TX_COUNT_LIMIT_DEFAULT)
-    const transactions = this.#pool.fetch(limit, NOTHING, SEALED_BYTES_MAX)
-    const header = {
-      ...store.head(),
-      number: store.height() + 1,
-      parentHash: store.headHash(),
-      stateRoot: ZERO_HASH,
-      transactionsRoot: transactionsRoot(transactions, suite, rules),
-      timestamp: 1000n * this.time.take(),
-      extraData: [],
-      sealerList: this.#sealers,
-    }
-    const executed = this.executor.execute({ header, transactions, receipts: [], signatures: [] })
-    const { hash } = executed
-    const signatures = [{ index: 0, signature: suite.sign(hash, sealer) }]
-    const block = { ...executed.block, signatures }
-    await store.commit(executed, signatures)
-    this.#commits.emit({ block, hash })
-    this.#pool.removeMined(block, hash)
-    return block
+  mine(): Promise<Block> {
+    return this.#commit(this.#executeWaiting())
+  }
+
+  /** Makes one block, unless all waiting transactions are refused. */
+  async mineWork(): Promise<Block | undefined> {
+    const executed = this.#executeWaiting()
+    return executed.block.transactions.length === 0 ? undefined : this.#commit(executed)
   }
 
   /** Changes the state after the latest block, without a new one. */
@@ -194,6 +199,57 @@ export class Ledger {
     return [toHex(this.#init.sealer.publicKey)]
   }
 
+  /** A chain of 2.x refuses what its real sealers refuse: too much work, and unsafe transactions. */
+  #executeWaiting(): ExecutedBlock {
+    const { hasEthereum, hasCppMembers } = this.#init
+    let limit = Number(this.#store.systemConfig('tx_count_limit')?.value ?? TX_COUNT_LIMIT_DEFAULT)
+    for (;;) {
+      const transactions = this.#pool.fetch(limit, NOTHING, SEALED_BYTES_MAX)
+      try {
+        const options = { isWorkLimited: !hasEthereum, hasCppMembers }
+        return this.executor.execute(this.#proposalOf(transactions), options)
+      } catch (error) {
+        if (!isBcosError(error) || !namesTransaction(error)) throw error
+        const { details } = error
+        const hash = transactions[details.index]?.hashText
+        const isBlockFull = 'scope' in details && details.scope === 'block' && details.index > 0
+        if (isBlockFull && details.index < transactions.length) limit = details.index
+        else if (hash === undefined) throw error
+        else this.#pool.dropForWork(hash, 'hazard' in details ? details.hazard : undefined)
+      }
+    }
+  }
+
+  #proposalOf(transactions: readonly Transaction[]): Block {
+    const { suite, rules } = this.#init.world
+    const store = this.#store
+    const header = {
+      ...store.head(),
+      number: store.height() + 1,
+      parentHash: store.headHash(),
+      stateRoot: ZERO_HASH,
+      receiptsRoot: ZERO_HASH,
+      transactionsRoot: transactionsRoot(transactions, suite, rules),
+      timestamp: this.time.tickMs * this.time.next,
+      extraData: [],
+      sealerList: this.#sealers,
+    }
+    return { header, transactions, receipts: [], signatures: [] }
+  }
+
+  async #commit(executed: ExecutedBlock): Promise<Block> {
+    const { world, sealer } = this.#init
+    const { hash } = executed
+    const signatures = [{ index: 0, signature: world.suite.sign(hash, sealer) }]
+    const block = { ...executed.block, signatures }
+    this.time.continueFrom(block.header.timestamp / this.time.tickMs)
+    await this.#store.commit(executed, signatures)
+    this.#highest = Math.max(this.#highest, block.header.number)
+    this.#commits.emit({ block, hash })
+    this.#pool.removeMined(block, hash)
+    return block
+  }
+
   #openTables(parentNumber: number): TrackedTables {
     const { storage, stateHash: hash, world } = this.#init
     return createBlockTables({ storage, parentNumber, hash, rules: world.rules })
@@ -214,7 +270,14 @@ export class Ledger {
     const { suite } = this.#init.world
     const pool = createTxPool(
       { chainId: 1, groupId: 1, expirationMs: Infinity },
-      { suite, chain: this.chain, clock: systemClock, timers: systemTimers, leastGas },
+      {
+        suite,
+        chain: this.chain,
+        clock: systemClock,
+        timers: systemTimers,
+        leastGas,
+        highest: () => this.#highest,
+      },
     )
     for (const one of transactions) pool.submit(one, (outcome) => this.#tell(one, outcome))
     pool.onAdded((transaction) => this.#added.emit(transaction))

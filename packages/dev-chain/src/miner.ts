@@ -1,10 +1,17 @@
-import { setImmediate } from 'node:timers/promises'
+import { setImmediate, setTimeout as sleep } from 'node:timers/promises'
 import { errorOf, every, plainErrorOf, systemTimers } from '@bcos-ts/common/internal'
 import type { Block } from '@bcos-ts/protocol'
 import type { Ledger } from './ledger.ts'
 
 /** Blocks that are made without a pause for requests. */
 const BLOCKS_AT_ONCE = 64
+/** Every block is real and stays in memory. */
+export const BLOCKS_MAX = 250_000
+/**
+ * Over HTTP, the SDK remembers the height for two seconds, and its transactions expire 500 blocks after that height. So a
+ * chain of 2.x pauses after it has made many blocks on request.
+ */
+const PAUSE = { afterBlocks: 250, ms: 2050 }
 
 /** Decides when blocks are made, and lets all changes of the ledger take turns. */
 export class Miner {
@@ -15,6 +22,7 @@ export class Miner {
   #tail: Promise<unknown> = Promise.resolve()
   #stopInterval: (() => void) | undefined
   #isStopped = false
+  #blocksSincePause = 0
 
   constructor(ledger: Ledger, onFailure: (error: Error) => void) {
     this.#ledger = ledger
@@ -33,18 +41,25 @@ export class Miner {
   /** Makes blocks for all transactions that can run, unless blocks are made by hand. */
   async mineWaiting(): Promise<readonly Block[]> {
     const blocks: Block[] = []
-    while (this.isAutomatic && this.#ledger.hasWork) blocks.push(await this.#ledger.mine())
+    while (this.isAutomatic && this.#ledger.hasWork) {
+      const block = await this.#ledger.mineWork()
+      if (block !== undefined) blocks.push(block)
+    }
     return blocks
   }
 
-  /** Each block after the first one is `seconds` later than its parent. */
-  async mine(count: number, seconds: bigint): Promise<void> {
+  /** Each block after the first one is `ticks` later than its parent. */
+  async mine(count: number, ticks = 1n): Promise<void> {
     const ledger = this.#ledger
     for (let made = 1; made <= count && !this.#isStopped; made++) {
       const { header } = await ledger.mine()
-      if (made < count) ledger.time.setNext(header.timestamp / 1000n + seconds)
+      if (made < count) ledger.time.setNext(header.timestamp / ledger.time.tickMs + ticks)
       if (made % BLOCKS_AT_ONCE === 0) await setImmediate()
     }
+    this.#blocksSincePause += count
+    if (ledger.hasEthereum || this.#blocksSincePause < PAUSE.afterBlocks) return
+    this.#blocksSincePause = 0
+    await sleep(PAUSE.ms)
   }
 
   /** 0 ends it. */
@@ -54,7 +69,7 @@ export class Miner {
     this.#stopInterval = every(
       systemTimers,
       ms,
-      () => void this.#inBackground(() => this.mine(1, 1n)),
+      () => void this.#inBackground(() => this.#ledger.mine()),
     )
   }
 

@@ -24,6 +24,7 @@ interface DevOptions {
   readonly accounts: string
   readonly guomi?: boolean
   readonly ethereum?: boolean
+  readonly snapshots?: boolean
   readonly parts?: string
   readonly closedGroup?: boolean
   readonly cppMembers?: boolean
@@ -36,6 +37,9 @@ const CLOSED_HINT =
 const OWNER_HINT = '\nThe first account owns the group: it changes settings and rights.'
 const WITH_TOOLS = 'Or give this address to Hardhat, Foundry, viem, ethers or a wallet.'
 const WITHOUT_TOOLS = "For today's Solidity and Ethereum's tools, use: bcos-ts dev --ethereum"
+const WITH_SNAPSHOTS =
+  'Tests can call dev_snapshot, dev_revert, dev_increaseTime, dev_setNextBlockTime and dev_mine.'
+const WITHOUT_SNAPSHOTS = 'For snapshots and time travel in tests, add --snapshots.'
 
 export function addDev({ program, terminal, action }: CommandContext): void {
   const command = program
@@ -45,6 +49,7 @@ export function addDev({ program, terminal, action }: CommandContext): void {
     .option('-a, --accounts <count>', 'number of accounts', '10')
     .option('-g, --guomi', 'SM2 and SM3')
     .option('-e, --ethereum', "for today's Solidity, Hardhat, Foundry and wallets")
+    .option('--snapshots', 'for tests: snapshots and time travel, and no index')
     .option('--chain-id <number>', `with --ethereum (default: ${DEV_CHAIN_ID})`)
     .option('--closed-group', 'only the first account writes, and those that it registers')
     .option('--cpp-members', 'the rules of 2.x, as a chain with C++ nodes has them')
@@ -80,6 +85,11 @@ function printRights(terminal: Terminal, options: DevOptions): void {
   else if (options.cppMembers !== true) terminal.print(OWNER_HINT)
 }
 
+function furtherUses({ ethereum, snapshots }: DevOptions): string {
+  if (ethereum === true) return WITH_TOOLS
+  return `${WITHOUT_TOOLS}\n${snapshots === true ? WITH_SNAPSHOTS : WITHOUT_SNAPSHOTS}`
+}
+
 async function run(terminal: Terminal, options: DevOptions): Promise<number> {
   const { port, accounts, parts, guomi = false, ethereum = false } = options
   if (guomi && ethereum) throw new UsageError('--ethereum', 'it cannot go with --guomi')
@@ -92,12 +102,14 @@ async function run(terminal: Terminal, options: DevOptions): Promise<number> {
         .join('\n'),
     )
   const extensions = extensionsIn(options)
-  const chain = await (ethereum ? startDevChain : startDevNode)({
+  const hasSnapshots = ethereum || options.snapshots === true
+  const chain = await (hasSnapshots ? startDevChain : startDevNode)({
     port: parseCount(port, '--port', { min: 0, max: PORT_MAX }),
     accountCount: parseCount(accounts, '--accounts', { min: 0, max: ACCOUNTS_MAX }),
     parts,
     host,
-    ...(ethereum && { chainId, onLog }),
+    ...(hasSnapshots && { hasEthereum: ethereum, onLog }),
+    ...(ethereum && { chainId }),
     isGuomi: guomi,
     hasCppMembers: options.cppMembers === true,
     extensions,
@@ -114,7 +126,7 @@ async function run(terminal: Terminal, options: DevOptions): Promise<number> {
   }
   printRights(terminal, options)
   terminal.print(`\nNext, in another terminal: bcos-ts console --url ${chain.url}`)
-  terminal.print(ethereum ? WITH_TOOLS : WITHOUT_TOOLS)
+  terminal.print(furtherUses(options))
   terminal.print('\nThe chain writes nothing to the disk. Press Ctrl-C to end it.')
   const failure = await Promise.race([chain.failure, stopSignal()])
   await chain.stop()
