@@ -86,6 +86,14 @@ const GUIDE = {
     evidence: 'The console prints the message of the compiler with file, line and reason.',
     remedy: 'Correct the contract at that line.',
   },
+  CLI_SOLIDITY_STORAGE_CONFLICT: {
+    cause:
+      'A new version of a contract has moved, renamed, retyped or removed something that its deployed version stores. Behind a proxy, it would read wrong values.',
+    evidence:
+      '`bcos-ts compile --upgrade-from` names each variable and member, and writes no artifact.',
+    remedy:
+      'Keep all stored variables, members and enum values as they are, and add new ones at the end. A struct can grow in a mapping, but not in an array.',
+  },
   CLI_SOLIDITY_VERSION: {
     cause: 'The `pragma` of the contract or of its imports excludes all included compilers.',
     evidence: 'The console prints the versions of the included compilers.',

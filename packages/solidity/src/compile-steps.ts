@@ -2,6 +2,7 @@ import type { SuiteName } from '@bcos-ts/crypto'
 import type { VersionRules } from '@bcos-ts/protocol'
 import type { CompiledContract } from '@bcos-ts/sdk'
 import { errorsOf } from './abi-errors.ts'
+import { ADVISES_IR, withOwnAdvice } from './advice.ts'
 import { type CompilerChoice, COMPILERS } from './compilers.ts'
 import { CompilationError, NoCompilerError, SourceNotFoundError } from './errors.ts'
 import { withSm3Selectors } from './keccak-fallback.ts'
@@ -10,6 +11,7 @@ import type { ContractOutput } from './output.ts'
 import type { PublishedSource } from './published-source.ts'
 import { outlineOf } from './scan.ts'
 import { OTHER_HASH, sm3Source } from './sm3-source.ts'
+import { layoutFinder, type StoredVariable } from './storage-layout.ts'
 import type { SyntaxNode } from './syntax-tree.ts'
 import { mayLookLikeSeconds, mayReadTime, type ParsedSource, timeUnitFinder } from './time-units.ts'
 import { satisfiesPragma } from './versions.ts'
@@ -23,7 +25,8 @@ interface CompilerOutput {
 interface Compilation {
   readonly units: CompiledUnits
   readonly compiler: CompilerChoice
-  /** Empty if no source has a time unit. */
+  readonly viaIR: boolean
+  /** Empty if no source has a time unit, and no layouts are wanted. */
   readonly parsed: ReadonlyMap<string, ParsedSource>
 }
 
@@ -33,11 +36,8 @@ type CompiledUnits = Readonly<Record<string, Readonly<Record<string, ContractOut
 const PLAIN = { enabled: false, runs: 1 }
 /** Message of a compiler that does not match a pragma. */
 const OTHER_VERSION = 'requires different compiler version'
-/** Messages about instructions after Istanbul. */
-const NEWER_EVM =
-  /"(?:mcopy|tload|tstore|basefee|blobhash|blobbasefee|clz|prevrandao)" |-compatible VMs|EVM versions older than/
-const NEEDS_ETHEREUM =
-  'This source needs a group with the extension ethereum, such as that of "bcos-ts dev --ethereum"; compile for it with "bcos-ts compile --ethereum".'
+const IR_NEEDS_SM3 =
+  'the hashes in code of the IR pipeline cannot be replaced; load the compiler with loadSm3Compiler'
 
 /** A contract to compile, and the chain that it is for. */
 export interface CompileRequest {
@@ -65,6 +65,23 @@ export interface CompileRequest {
    * @default false
    */
   readonly hasEthereum?: boolean | undefined
+  /**
+   * Whether Solidity 0.8 compiles through its IR pipeline, which is slower. `true` refuses sources for older compilers.
+   * @default only if the sources need it, such as after "Stack too deep"
+   */
+  readonly viaIR?: boolean | undefined
+}
+
+/** A contract with what an artifact says about it. */
+export interface BuiltContract extends CompiledContract {
+  readonly unit: string
+  readonly viaIR: boolean
+  /** Absent before Solidity 0.6. */
+  readonly storage?: readonly StoredVariable[] | undefined
+}
+
+interface Job extends CompileRequest {
+  readonly wantsLayouts?: boolean
 }
 
 /** One run of a compiler, with standard JSON as input and output. */
@@ -102,30 +119,49 @@ export function* compileSteps(
   request: CompileRequest,
 ): Generator<CompilerRun, CompiledContract, string> {
   const { sources, main, contract } = request
-  const { made, contractOf } = yield* mainUnit(request)
+  const { units, contractOf } = yield* allUnits(request)
   const text = sources.get(main) ?? ''
-  return contractOf(chooseContract(made, { unit: main, wanted: contract, text }))
+  return contractOf(main, chooseContract(units[main] ?? {}, { unit: main, wanted: contract, text }))
 }
 
-/** The same for all contracts, interfaces and libraries of the main unit. */
+/** The same for all contracts, interfaces and libraries of the main unit, and for the imported ones that can be deployed. */
 export function* compileAllSteps(
   request: CompileRequest,
-): Generator<CompilerRun, readonly CompiledContract[], string> {
-  const { made, contractOf } = yield* mainUnit(request)
-  return Object.keys(made).map(contractOf)
+): Generator<CompilerRun, readonly BuiltContract[], string> {
+  const { units, contractOf, parsed, viaIR } = yield* allUnits({ ...request, wantsLayouts: true })
+  const layoutOf = layoutFinder(parsed)
+  const all = Object.entries(units).flatMap(([unit, made]) =>
+    Object.entries(made).map(([name, output]) => ({ unit, name, output })),
+  )
+  // Every library has code, but only a linked one is ever deployed.
+  const isDeployable = ({ unit, name, output }: (typeof all)[number]): boolean =>
+    outlineOf(request.sources.get(unit) ?? '').libraries.includes(name)
+      ? all.some((one) => one.output.evm.bytecode.linkReferences?.[unit]?.[name] !== undefined)
+      : output.evm.bytecode.object !== ''
+  return all
+    .filter((one) => one.unit === request.main || isDeployable(one))
+    .map(({ unit, name, output: { storageLayout } }) =>
+      Object.assign(contractOf(unit, name), {
+        unit,
+        viaIR,
+        storage: storageLayout && layoutOf(unit, name, storageLayout.storage),
+      }),
+    )
 }
 
-interface CompiledUnit {
-  readonly made: CompiledUnits[string]
-  readonly contractOf: (name: string) => CompiledContract
+interface AllUnits extends Omit<Compilation, 'compiler'> {
+  readonly contractOf: (unit: string, name: string) => CompiledContract
 }
 
-function* mainUnit(request: CompileRequest): Generator<CompilerRun, CompiledUnit, string> {
-  const { sources, main } = request
+function* allUnits(request: Job): Generator<CompilerRun, AllUnits, string> {
+  const { sources } = request
   const own = yield* compileUnits(request, false)
-  const { units = {}, parsed = new Map() } = own ?? (yield* compileUnits(request, true)) ?? {}
+  const {
+    units = {},
+    parsed = new Map(),
+    viaIR = false,
+  } = own ?? (yield* compileUnits(request, true)) ?? {}
   const timeUnitOf = timeUnitFinder(parsed)
-  const made = units[main] ?? {}
   const toCode = (unit: string, output: ContractOutput): Uint8Array => {
     const code = unlinkedCode(output)
     if (own !== undefined || code.length === 0) return code
@@ -140,12 +176,14 @@ function* mainUnit(request: CompileRequest): Generator<CompilerRun, CompiledUnit
       unit,
       contract,
       sources: Object.fromEntries(sources),
-      settings: settingsFor(own.compiler, request, false),
+      settings: settingsFor(own.compiler, { ...request, viaIR }, false),
     }
   return {
-    made,
-    contractOf: (name) =>
-      toContract({ unit: main, name }, units, { toCode, sourceOf, timeUnitOf, sources }),
+    units,
+    parsed,
+    viaIR,
+    contractOf: (unit, name) =>
+      toContract({ unit, name }, units, { toCode, sourceOf, timeUnitOf, sources }),
   }
 }
 
@@ -185,41 +223,49 @@ function toContract(
 
 /** `undefined` when the compiler lacks SM3. `isFallback` then asks for code whose hashes can be replaced. */
 function* compileUnits(
-  request: CompileRequest,
+  request: Job,
   isFallback: boolean,
 ): Generator<CompilerRun, Compilation | undefined, string> {
   const { main } = request
   const suite = isFallback ? 'standard' : request.suite
   const failures: string[] = []
-  const candidates = fittingCompilers(request.sources)
+  if (isFallback && request.viaIR === true) throw new CompilationError(main, IR_NEEDS_SM3)
+  const candidates = candidatesFor(request)
   for (const compiler of candidates) {
-    const output: CompilerOutput = JSON.parse(
-      yield {
-        compiler,
-        input: inputFor(compiler, { ...request, suite }, isFallback),
-        suite,
-        refusal: failures[0],
-      },
-    )
-    const { contracts = {}, errors = [] } = output
-    const refusals = errors.filter(({ severity }) => severity === 'error')
-    if (refusals.length === 0)
-      return { units: contracts, compiler, parsed: parsedSources(output, { ...request, suite }) }
-    if (refusals.some(({ formattedMessage }) => formattedMessage.startsWith(OTHER_HASH)))
-      return undefined
-    failures.push(refusals.map(({ formattedMessage }) => formattedMessage.trim()).join('\n'))
+    const runOf = (viaIR: boolean): CompilerRun => {
+      const input = inputFor(compiler, { ...request, suite, viaIR }, isFallback)
+      return { compiler, input, suite, refusal: failures[0] }
+    }
+    let viaIR = request.viaIR === true
+    let output: CompilerOutput = JSON.parse(yield runOf(viaIR))
+    if (request.viaIR === undefined && !isFallback && ADVISES_IR.test(refusalIn(output))) {
+      viaIR = true
+      output = JSON.parse(yield runOf(viaIR))
+    }
+    const refusal = refusalIn(output)
+    if (refusal === '') {
+      const parsed = parsedSources(output, { ...request, suite })
+      return { units: output.contracts ?? {}, compiler, viaIR, parsed }
+    }
+    if (refusal.startsWith(OTHER_HASH)) return undefined
+    failures.push(refusal)
   }
   // The newest compiler has the best error messages, except for a version mismatch.
   const newest = failures.findIndex((words) => !words.includes(OTHER_VERSION))
   const [first = ''] = failures
   const tried = candidates.map(({ version }) => version)
   const reason = failures[newest] ?? first
-  const isNewer = request.hasEthereum !== true && NEWER_EVM.test(reason)
   throw new CompilationError(
     main,
-    isNewer ? `${reason}\n${NEEDS_ETHEREUM}` : reason,
+    withOwnAdvice(reason, request),
     tried.length > 1 ? { version: tried[Math.max(0, newest)] ?? '', tried } : undefined,
   )
+}
+
+/** The errors of a run; empty if it has succeeded. */
+function refusalIn({ errors = [] }: CompilerOutput): string {
+  const refusals = errors.filter(({ severity }) => severity === 'error')
+  return refusals.map(({ formattedMessage }) => formattedMessage.trim()).join('\n')
 }
 
 const sourceFor = (text: string, suite: SuiteName | undefined): { readonly content: string } =>
@@ -237,11 +283,12 @@ function parsedSources(
   return parsed
 }
 
-function inputFor(compiler: CompilerChoice, request: CompileRequest, isFallback: boolean): string {
-  const { sources, suite } = request
+function inputFor(compiler: CompilerChoice, request: Job, isFallback: boolean): string {
+  const { sources, suite, wantsLayouts = false } = request
   const selected = ['abi', 'evm.bytecode.object', 'evm.bytecode.linkReferences']
   if (isFallback) selected.push('evm.methodIdentifiers')
-  const trees = sources.values().some(mayReadTime) && { '': ['ast'] }
+  if (wantsLayouts) selected.push('storageLayout')
+  const trees = (wantsLayouts || sources.values().some(mayReadTime)) && { '': ['ast'] }
   return JSON.stringify({
     language: 'Solidity',
     sources: Object.fromEntries([...sources].map(([unit, text]) => [unit, sourceFor(text, suite)])),
@@ -254,14 +301,24 @@ function inputFor(compiler: CompilerChoice, request: CompileRequest, isFallback:
 
 function settingsFor(
   compiler: CompilerChoice,
-  { evm, hasEthereum }: CompileRequest,
+  { evm, hasEthereum, viaIR }: CompileRequest,
   isFallback: boolean,
 ): PublishedSource['settings'] {
   const of2x = compiler.evmVersion === 'istanbul' ? (evm ?? 'istanbul') : compiler.evmVersion
   return {
     evmVersion: (hasEthereum === true ? compiler.ethereumVersion : undefined) ?? of2x,
     optimizer: isFallback ? PLAIN : { enabled: true, runs: 200 },
+    ...(viaIR === true && { viaIR }),
   }
+}
+
+/** The compilers to try, newest first. */
+function candidatesFor({ sources, main, viaIR }: CompileRequest): readonly CompilerChoice[] {
+  const fitting = fittingCompilers(sources)
+  const candidates = fitting.filter(({ hasIr = false }) => hasIr || viaIR !== true)
+  if (candidates.length > 0) return candidates
+  const reason = `its pragma asks for Solidity ${fitting[0]?.version}, and only 0.8 has the IR pipeline; change the pragma, or leave out --via-ir (viaIR), which the sources that need it get anyway`
+  throw new CompilationError(main, reason)
 }
 
 /** Compilers that the pragmas of all sources allow, newest first. Throws `CLI_SOLIDITY_VERSION` for none. */

@@ -3,6 +3,7 @@ import { isBcosError, messageOf } from '@bcos-ts/common/internal'
 import { Thread } from '@bcos-ts/common/internal/threads'
 import type { CompiledContract } from '@bcos-ts/sdk'
 import {
+  type BuiltContract,
   compileAllSteps,
   type CompileRequest,
   type CompilerRun,
@@ -10,6 +11,7 @@ import {
   runSteps,
 } from './compile-steps.ts'
 import { CompilationError } from './errors.ts'
+import { cacheOfUser, type CacheFolder, namedCache } from './output-cache.ts'
 import { runCompiler } from './run-compiler.ts'
 import { type Verification, type VerifyRequest, verifyWith } from './verify.ts'
 
@@ -17,8 +19,8 @@ import { type Verification, type VerifyRequest, verifyWith } from './verify.ts'
 const PROGRAM = new URL('serve-compiler.js', import.meta.url)
 const TICK_MS = 1000
 
-/** Reports the current contract every second; `undefined` at the end. */
-export type CompileProgress = (text: string | undefined) => void
+/** Reports the current contract every second, with the seconds so far; `undefined` at the end. */
+export type CompileProgress = (text: string | undefined, seconds?: number) => void
 
 /**
  * Runs compilers on a separate thread. Old ones take minutes for large contracts, and connections, progress messages
@@ -26,9 +28,12 @@ export type CompileProgress = (text: string | undefined) => void
  */
 export class CompilerThread {
   readonly #onProgress: CompileProgress
+  readonly #cache: CacheFolder | false
   #thread: Thread<{ runCompiler: typeof runCompiler }> | undefined
 
-  constructor(onProgress: CompileProgress) {
+  /** `usesCache` keeps outputs in the user's cache folder. By default, only a folder in `BCOS_TS_SOLC_CACHE` is used. */
+  constructor(onProgress: CompileProgress, { usesCache }: { readonly usesCache?: boolean } = {}) {
+    this.#cache = usesCache !== false && ((usesCache ? cacheOfUser() : namedCache()) ?? false)
     this.#onProgress = onProgress
   }
 
@@ -37,8 +42,8 @@ export class CompilerThread {
     return compileWith(request, (run) => this.#runWithProgress(request.main, run))
   }
 
-  /** The same for all contracts, interfaces and libraries of the main unit. */
-  compileAll(request: CompileRequest): Promise<readonly CompiledContract[]> {
+  /** The same for all contracts, interfaces and libraries of the main unit, and for the imported ones that can be deployed. */
+  compileAll(request: CompileRequest): Promise<readonly BuiltContract[]> {
     return runSteps(compileAllSteps(request), (run) => this.#runWithProgress(request.main, run))
   }
 
@@ -61,10 +66,10 @@ export class CompilerThread {
   async #runWithProgress(main: string, run: CompilerRun): Promise<string> {
     const text = `compiling ${main} with Solidity ${run.compiler.version}`
     let seconds = 0
-    this.#onProgress(text)
+    this.#onProgress(text, 0)
     const timer = setInterval(() => {
       seconds += TICK_MS / 1000
-      this.#onProgress(`${text}: ${seconds} s`)
+      this.#onProgress(`${text}: ${seconds} s`, seconds)
     }, TICK_MS)
     try {
       return await this.#run(main, run)
@@ -75,12 +80,12 @@ export class CompilerThread {
   }
 
   async #run(main: string, run: CompilerRun): Promise<string> {
-    if (!existsSync(PROGRAM)) return runCompiler(run)
+    if (!existsSync(PROGRAM)) return runCompiler(run, this.#cache)
     // The flag hides V8's warnings about the code of old compilers.
     this.#thread ??= new Thread({ entry: PROGRAM, name: 'compiler', execArgv: ['--no-warnings'] })
     const thread = this.#thread
     try {
-      return await thread.call('runCompiler', run)
+      return await thread.call('runCompiler', run, this.#cache)
     } catch (error) {
       if (this.#thread !== thread) throw new CompilationError(main, 'the compiler was stopped')
       if (isBcosError(error) && error.code !== 'THREAD_ENDED') throw error

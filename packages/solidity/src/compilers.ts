@@ -7,6 +7,8 @@ export interface CompilerChoice {
   readonly evmVersion: string
   /** The revision for groups with the extension `ethereum`. @default the same */
   readonly ethereumVersion?: string
+  /** Whether it has the IR pipeline. */
+  readonly hasIr?: boolean
 }
 
 export type CompilerPackage = Pick<CompilerChoice, 'version' | 'packageName'>
@@ -20,6 +22,7 @@ export const COMPILERS: readonly CompilerChoice[] = [
     packageName: 'solc-latest',
     evmVersion: 'istanbul',
     ethereumVersion: 'osaka',
+    hasIr: true,
   },
   { version: '0.6.10', packageName: 'solc-0.6', evmVersion: 'istanbul' },
   { version: '0.5.2', packageName: 'solc-0.5', evmVersion: 'byzantium' },

@@ -31,7 +31,7 @@ export class NoCompilerError extends CliError<
   constructor(source: string, wanted: string, offered: readonly string[]) {
     super(
       'CLI_SOLIDITY_VERSION',
-      `${source} asks for Solidity ${wanted}, and there are ${offered.join(', ')}: change its pragma, or give it compiled as .abi and .bin`,
+      `${source} asks for Solidity ${wanted}, and there are ${offered.join(', ')}: change its pragma, or use another compiler and deploy its ABI and bytecode`,
       { details: { source, wanted } },
     )
   }
@@ -48,6 +48,22 @@ export class MissingCompilerError extends CliError<
       'CLI_SOLIDITY_NOT_INSTALLED',
       `Solidity ${version} is not installed: npm install ${packageName}@npm:solc@${version}${reason}`,
       { details: { version, packageName }, cause },
+    )
+  }
+}
+
+/** A new version of a contract would misread what its deployed version has stored. */
+export class StorageConflictError extends CliError<
+  'CLI_SOLIDITY_STORAGE_CONFLICT',
+  { readonly contract: string; readonly from: string }
+> {
+  constructor(contract: string, from: string, conflicts: readonly string[]) {
+    const remedy =
+      'keep the names, types and order of what is stored, and add new variables and members at the end'
+    super(
+      'CLI_SOLIDITY_STORAGE_CONFLICT',
+      `the storage of ${contract} does not fit ${from}: ${[...conflicts, remedy].join('; ')}`,
+      { details: { contract, from } },
     )
   }
 }

@@ -10,6 +10,7 @@
  * @module
  */
 export type { CompiledContract } from '@bcos-ts/sdk'
+export type { Upgrade } from './check-upgrade.ts'
 export type { CompileRequest } from './compile-steps.ts'
 export { compileContract, compileText } from './compile.ts'
 export { CompilerThread } from './compiler-thread.ts'

@@ -3,9 +3,11 @@
  * @module
  */
 import type { AbiItem } from '@bcos-ts/protocol/abi'
+import type { Slots } from './storage-layout.ts'
 
 export interface ContractOutput {
   readonly abi: readonly AbiItem[]
+  readonly storageLayout?: { readonly storage: Slots }
   readonly evm: {
     readonly bytecode: { readonly object: string; readonly linkReferences?: LinkReferences }
     readonly methodIdentifiers?: Readonly<Record<string, string>>

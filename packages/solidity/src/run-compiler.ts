@@ -2,7 +2,8 @@
  * Runs the installed compilers in Node.js. Each has several megabytes and is loaded when needed.
  * @module
  */
-import { existsSync } from 'node:fs'
+import { createHash } from 'node:crypto'
+import { existsSync, readFileSync } from 'node:fs'
 import { createRequire } from 'node:module'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
@@ -10,20 +11,27 @@ import type { CompilerRun } from './compile-steps.ts'
 import type { CompilerChoice, CompilerPackage } from './compilers.ts'
 import { MissingCompilerError } from './errors.ts'
 import { loadCompiler, readProgram } from './load-compiler.ts'
-import { cachedOutput } from './output-cache.ts'
+import { cachedOutput, type CacheFolder, namedCache } from './output-cache.ts'
 import { loadSm3Compiler } from './sm3-compiler.ts'
 
 /** By suite and file, like the modules that Node.js has loaded. */
 const compilers = new Map<string, (input: string) => string>()
 
-/** Returns standard JSON. With a folder in `BCOS_TS_SOLC_CACHE`, each input is compiled only once. */
-export function runCompiler(run: CompilerRun): string {
-  const { compiler, input, suite } = run
+/** Hashes of the compilers' files, by path. */
+const fileHashes = new Map<string, string>()
+
+/** Returns standard JSON. With a cache, each input is compiled only once. */
+export function runCompiler(
+  run: CompilerRun,
+  cache: CacheFolder | false = namedCache() ?? false,
+): string {
+  const { compiler, input, suite = 'standard', refusal } = run
   const compile = (): string => compilerFor(run)(input)
-  const folder = process.env['BCOS_TS_SOLC_CACHE'] ?? ''
-  if (folder === '') return compile()
-  const version = suite === 'guomi' ? `${compiler.version}-sm3` : compiler.version
-  return cachedOutput({ folder, version, input }, compile)
+  if (cache === false) return compile()
+  const file = resolveFile(compiler, refusal)
+  const hash = fileHashes.get(file) ?? createHash('sha256').update(readFileSync(file)).digest('hex')
+  fileHashes.set(file, hash)
+  return cachedOutput({ ...cache, compiler: `${hash} ${suite}`, input }, compile)
 }
 
 function compilerFor(run: CompilerRun): (input: string) => string {

@@ -20,7 +20,14 @@ export interface SyntaxNode {
   /** The function of a user-defined operator. */
   readonly function?: number
   readonly typeName?: SyntaxNode
-  readonly typeDescriptions?: { readonly typeIdentifier?: string }
+  readonly typeDescriptions?: { readonly typeIdentifier?: string; readonly typeString?: string }
+  readonly keyType?: SyntaxNode
+  readonly valueType?: SyntaxNode
+  /** Of an array. */
+  readonly baseType?: SyntaxNode
+  /** Of a user-defined value type. */
+  readonly underlyingType?: SyntaxNode
+  readonly documentation?: { readonly text?: string } | null
   readonly expression?: SyntaxNode
   readonly memberName?: string
   readonly arguments?: readonly SyntaxNode[]
