@@ -39,7 +39,9 @@ describe('the artifacts of a project', { tags: 'long' }, () => {
        contract A is Base { function f() public pure returns (uint) { return L.one(); } }`,
     )
     await compile()
-    expect(readdirSync(join(folder, 'out'))).toEqual(['A.json', 'A.ts', 'L.json', 'L.ts'])
+    expect(readdirSync(join(folder, 'out'))).toEqual(
+      ['A', 'Base', 'L'].flatMap((name) => [`${name}.json`, `${name}.ts`]),
+    )
     const libraries = { L: '12'.repeat(20) }
     for (const suite of [standardSuite, guomiSuite]) {
       const code = toHex(artifactCode(artifactOf('A'), { suite: suite.name, libraries }))

@@ -64,7 +64,7 @@ describe.each(GUIDES)('%s', (page) => {
   it('has Solidity that compiles, and only existing commands and options in the blocks that it leaves out', async () => {
     // Hardhat compiles that of its guide.
     const sources = blocks.filter(({ language }) => language === 'solidity' && page !== ETHEREUM)
-    for (const { code } of sources) compileSolidity(code)
+    for (const { code } of sources) await compileSolidity(code)
     for (const command of blocks.filter(isLeftOut).flatMap(commandsOf)) {
       const [, line] = /^(?:npx )?bcos-ts ([^#]*)/.exec(command) ?? []
       if (line !== undefined) await expectInHelp(line)

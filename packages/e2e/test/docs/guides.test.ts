@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { startDatabaseServer, whyNoDatabaseServer } from '@bcos-ts/testing/servers'
 import { describe, it } from 'vitest'
 import { type Block, blocksOf } from './blocks.ts'
-import { ETHEREUM, QUICK_GUIDES, SLOW_GUIDES, SQL_STORAGE } from './pages.ts'
+import { ETHEREUM, guide, QUICK_GUIDES, SLOW_GUIDES, SQL_STORAGE } from './pages.ts'
 import { Reader } from './reader.ts'
 
 const slowBlocksOf = (page: string): readonly Block[] =>
@@ -17,6 +17,13 @@ describe.concurrent('guides', () => {
   const pages = [...SLOW_GUIDES, ...QUICK_GUIDES].filter((page) => slowBlocksOf(page).length > 0)
   it.for(pages)('follows %s', IN_ORDER, async (page, test) => {
     await (await Reader.during(test)).follow(slowBlocksOf(page))
+  })
+
+  it('follows the upgrade of a contract on a national chain', IN_ORDER, async (test) => {
+    const reader = await Reader.during(test)
+    await reader.follow(blocksOf(guide('upgrade-a-contract')), (block) =>
+      reader.perform({ ...block, code: block.code.replace('bcos-ts dev', '$& --guomi') }),
+    )
   })
 
   it(`follows ${ETHEREUM}`, { ...IN_ORDER, tags: 'platform' }, async (test) => {

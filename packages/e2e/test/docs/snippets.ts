@@ -12,7 +12,7 @@ const IN_ORDER = { concurrent: false }
 
 /** Guides that take long to start their chains or to compile their contracts. */
 const WITH_CHAINS = new Set(
-  ['between-chains', 'national-cryptography', 'unknown-outcome'].map(guide),
+  ['between-chains', 'national-cryptography', 'unknown-outcome', 'upgrade-a-contract'].map(guide),
 )
 
 /** What the snippets of the SDK deploy. */

@@ -1,16 +1,17 @@
-import { readFileSync } from 'node:fs'
+import { readFile } from 'node:fs/promises'
 import { join } from 'node:path'
-import { compileContract } from '@bcos-ts/solidity'
+import { collectSources, compileContract, openZeppelinSource } from '@bcos-ts/solidity'
 import { ROOT } from './blocks.ts'
 
-/** Compiles a source, which may import the contracts of the relay. Throws the errors of the compiler. */
-export function compileSolidity(code: string): void {
-  const sources = new Map([['Page.sol', code]])
-  for (const text of sources.values()) {
-    for (const [, name = ''] of text.matchAll(/^import "\.\/(.+)";/gm)) {
-      sources.set(name, readFileSync(join(ROOT, 'packages/relay/contracts', name), 'utf8'))
-    }
-  }
+const MAIN = 'Page.sol'
+
+/** Compiles a source, which may import OpenZeppelin and the contracts of the relay. Throws the errors of the compiler. */
+export async function compileSolidity(code: string): Promise<void> {
+  const { sources } = await collectSources(MAIN, async (unit) => {
+    if (unit === MAIN) return { path: unit, text: code }
+    const path = join(ROOT, 'packages/relay/contracts', unit)
+    return (await openZeppelinSource(unit)) ?? { path, text: await readFile(path, 'utf8') }
+  })
   const contract = [...code.matchAll(/^(?:contract|interface) (\w+)/gm)].at(-1)?.[1]
-  compileContract({ sources, main: 'Page.sol', contract })
+  compileContract({ sources, main: MAIN, contract })
 }
