@@ -1,4 +1,4 @@
-// @module-tag system
+// @module-tag long
 import { spawnSync } from 'node:child_process'
 import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
@@ -36,7 +36,7 @@ it('compiles a file of a package, and the deployable contracts that a source imp
   expect(read('ERC1967Proxy')).toMatchObject({ sourceName: PROXY, guomi: {} })
   write(
     'A.sol',
-    'import "@openzeppelin/contracts/proxy/transparent/TransparentUpgradeableProxy.sol";',
+    'import "./Table.sol"; import "@openzeppelin/contracts/proxy/transparent/TransparentUpgradeableProxy.sol";',
   )
   expect(
     compile()

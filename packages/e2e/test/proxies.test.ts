@@ -51,7 +51,7 @@ describe.each([
     const client = new Client({ transport: httpTransport({ url: node.url }) })
     const suite = await client.suite()
     const [account, stranger] = [generateAccount(suite), generateAccount(suite)]
-    const deploy = (name: string, ...args: unknown[]) =>
+    const deploy = (name: string, ...args: (string | Uint8Array)[]) =>
       Contract.deploy({ client, account }, artifact(name), args)
     const at = (name: string, address: unknown, by = account) =>
       new Contract(String(address), { client, account: by, abi: artifact(name).abi })

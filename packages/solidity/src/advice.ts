@@ -2,7 +2,7 @@
  * The compilers advise flags of their own command line. These texts replace that advice with what works here.
  * @module
  */
-import type { CompileRequest } from './compile-steps.ts'
+import type { SuiteName } from '@bcos-ts/crypto'
 
 /** Errors that the IR pipeline does not have, such as "Stack too deep". */
 export const ADVISES_IR: RegExp = /compiling with `--via-ir`/
@@ -22,8 +22,13 @@ const REPLACEMENTS: readonly (readonly [advice: RegExp, replacement: string])[] 
   [/To enable experimental mode, use the --experimental flag\./g, 'Remove the pragma.'],
 ]
 
+interface Target {
+  readonly suite?: SuiteName | undefined
+  readonly hasEthereum?: boolean | undefined
+}
+
 /** The errors of a compiler, with remedies that exist. */
-export function withOwnAdvice(reason: string, { suite, hasEthereum }: CompileRequest): string {
+export function withOwnAdvice(reason: string, { suite, hasEthereum }: Target): string {
   const text = REPLACEMENTS.reduce((all, [advice, own]) => all.replaceAll(advice, own), reason)
   if (hasEthereum === true || !NEWER_EVM.test(text)) return text
   return `${text}\n${suite === 'guomi' ? ONLY_ISTANBUL : NEEDS_ETHEREUM}`

@@ -36,6 +36,8 @@ type CompiledUnits = Readonly<Record<string, Readonly<Record<string, ContractOut
 const PLAIN = { enabled: false, runs: 1 }
 /** Message of a compiler that does not match a pragma. */
 const OTHER_VERSION = 'requires different compiler version'
+/** The contracts of this file have empty functions, and only stand for native ones. */
+const STUBS = /(?:^|\/)Table\.sol$/
 const IR_NEEDS_SM3 =
   'the hashes in code of the IR pipeline cannot be replaced; load the compiler with loadSm3Compiler'
 
@@ -139,7 +141,7 @@ export function* compileAllSteps(
       ? all.some((one) => one.output.evm.bytecode.linkReferences?.[unit]?.[name] !== undefined)
       : output.evm.bytecode.object !== ''
   return all
-    .filter((one) => one.unit === request.main || isDeployable(one))
+    .filter((one) => one.unit === request.main || (!STUBS.test(one.unit) && isDeployable(one)))
     .map(({ unit, name, output: { storageLayout } }) =>
       Object.assign(contractOf(unit, name), {
         unit,
