@@ -11,7 +11,7 @@ const LIMITS: readonly (readonly [names: string, entry: string, kilobytes: numbe
   ['standardSuite', 'crypto', 23.5],
   ['guomiSuite', 'crypto', 19],
   ['Client', 'sdk', 66],
-  ['Client, Contract, generateAccount, httpTransport', 'sdk', 76],
+  ['Client, Contract, generateAccount, httpTransport', 'sdk', 78.4],
   ['ChainFollower', 'light-client', 7.1],
   ['createInterpreter', 'evm-adapter', 19],
   ['runCode', 'evm-adapter', 21],

@@ -222,7 +222,8 @@ export class ChainPort extends TargetPort {
     const transaction = await this.client.getTransactionByHash(hash)
     if (transaction === undefined || bareHex(transaction.to) !== this.messenger.address) return []
     const call = decodeInput([...MESSENGER_ABI, ...CONTROL_ABI], transaction.input, this.suite)
-    return decodeContents(fromHex(String(call?.args['contents'] ?? '')))
+    const contents = call?.args['contents']
+    return decodeContents(fromHex(typeof contents === 'string' ? contents : ''))
   }
 
   #inOrder<T>(

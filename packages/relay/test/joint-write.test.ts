@@ -133,7 +133,7 @@ it('everybody can repeat a decision that a contract has not carried out', async 
   await seats.send('close', true)
   const { events } = await joint.send('complete', number)
   const unfinished = events.find(({ name }) => name === 'Unfinished')?.args['id']
-  const id = String(unfinished)
+  const id = unfinished as string
   const stranger = joint.as(generateAccount(standardSuite))
   await expect(stranger.send('repeat', id)).rejects.toThrow(/not carried out/)
   await seats.send('close', false)

@@ -51,6 +51,7 @@ export {
   type FunctionName,
   type FunctionResult,
   type FunctionResults,
+  type LooseAbi,
   type ArtifactCode,
   type ContractError,
   decodeContractError,

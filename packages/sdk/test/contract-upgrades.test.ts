@@ -204,3 +204,30 @@ describe.each(SUITES)('on a %s chain', (suite) => {
     }
   })
 })
+
+describe('the logs of old compilers', () => {
+  const chain = devChain('standard')
+
+  it.each(['^0.4.25', '^0.5.0', '^0.6.0'])('fit their events (%s)', async (pragma) => {
+    const source = `pragma solidity ${pragma};
+      contract Old {
+        string empty; string short = "a"; int8[] list; uint8[3] three;
+        event Texts(string a, bytes b, string c, string d);
+        event Small(int8 indexed a, bytes2 indexed b, int8 c, bytes2 d, int8[] e, uint8[3] f);
+        event Last(string text);
+        event Raw(bytes data);
+        function run(bytes ${pragma === '^0.4.25' ? '' : 'calldata'} data, int256 wide) external {
+          list.push(-1);
+          emit Texts(short, data, "", empty);
+          emit Small(int8(wide), bytes2(bytes32(wide)), int8(wide), bytes2(bytes32(wide)), list, three);
+          emit Last(""); emit Last(empty); emit Last(short); emit Last(new string(0)); emit Raw(data);
+        }
+      }`
+    const { abi, code } = compileText(source, 'Old', 'standard')
+    const old = await Contract.deploy({ ...chain, abi }, code)
+    for (const data of ['0x', '0x010203']) {
+      const { events, undecoded: errors } = await old.send('run', data, -300)
+      expect([events.length, errors]).toEqual([7, []])
+    }
+  })
+})

@@ -8,7 +8,6 @@ import { type CryptoSuite, InvalidAbiError } from '@bcos-ts/protocol/internal'
 import {
   type AbiArgument,
   type AbiErrorItem,
-  type AnyAbi,
   type ContractError,
   decodeContractError,
   itemsOf,
@@ -53,7 +52,7 @@ export class AbiIndex {
   readonly #events = new Map<string, AbiItem[]>()
   readonly #errors = new Map<string, AbiErrorItem>()
 
-  constructor(abi: AnyAbi, suite: CryptoSuite) {
+  constructor(abi: readonly (AbiItem | AbiErrorItem)[], suite: CryptoSuite) {
     this.#suite = suite
     this.constructorItem = itemsOf(abi).find(({ type }) => type === 'constructor') ?? {
       type: 'constructor',

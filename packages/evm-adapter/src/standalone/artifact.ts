@@ -2,25 +2,18 @@ import { InvalidArgumentError } from '@bcos-ts/common/internal'
 import type { SuiteName } from '@bcos-ts/crypto'
 import {
   type Abi,
-  type AnyAbi,
+  type LooseAbi,
   type ArtifactCode,
   codeTextOf,
   linkedCode,
-  type WithNames,
 } from '@bcos-ts/protocol/internal/abi'
 import { toAddress } from './arguments.ts'
 
 /** An ABI whose entries the compiler knows, or one that is imported from a JSON file. */
-export type GivenAbi = AnyAbi | readonly { readonly type: string }[]
+export type GivenAbi = LooseAbi | readonly { readonly type: string }[]
 
 /** The type of a given ABI for calls. */
-export type AbiOf<TAbi extends GivenAbi> = TAbi extends AnyAbi
-  ? TAbi
-  : number extends TAbi['length']
-    ? Abi
-    : WithNames<TAbi> extends infer TNamed extends AnyAbi
-      ? TNamed
-      : Abi
+export type AbiOf<TAbi extends GivenAbi> = TAbi extends LooseAbi ? TAbi : Abi
 
 /** A compiled contract: one of the output of solc, or an artifact of Hardhat, Foundry or `bcos-ts compile`. */
 export type EvmArtifact<TAbi extends GivenAbi = Abi> = {

@@ -3,7 +3,7 @@ import { type Address, InvalidAbiError } from '@bcos-ts/protocol/internal'
 import {
   type Abi,
   type AbiArgument,
-  type AnyAbi,
+  type LooseAbi,
   type ArgumentsAnd,
   encodeArguments,
   type EventArguments,
@@ -33,13 +33,13 @@ export interface SendResult<TValue = unknown> extends EvmSuccess {
   readonly events: readonly EvmEvent[]
 }
 
-type CallArguments<TAbi extends AnyAbi, TName extends string, TArgs> =
+type CallArguments<TAbi extends LooseAbi, TName extends string, TArgs> =
   readonly [] extends FunctionArguments<TAbi, TName>
     ? [args?: GivenArguments<TAbi, TName, TArgs>, options?: CallOptions]
     : [args: GivenArguments<TAbi, TName, TArgs>, options?: CallOptions]
 
 /** A contract in an EVM. With an ABI declared `as const`, the compiler checks names, arguments and results. */
-export class EvmContract<const TAbi extends AnyAbi = Abi> {
+export class EvmContract<const TAbi extends LooseAbi = Abi> {
   /** `0x` and 40 lower-case digits. */
   readonly address: `0x${string}`
   /** The logs, events and gas of the constructor. Only `evm.deploy` sets it. */

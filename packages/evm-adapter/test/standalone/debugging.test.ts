@@ -23,7 +23,7 @@ describe.each(['osaka', '2.x'] as const)('under the rules of %s', (hardfork) => 
     return {
       evm,
       clerk,
-      vault: evm.at(artifact('Vault').abi, String(clerk.read('vault')), 'Vault'),
+      vault: evm.at(artifact('Vault').abi, clerk.read('vault') as string, 'Vault'),
     }
   }
 

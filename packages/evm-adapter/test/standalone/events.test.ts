@@ -70,7 +70,7 @@ describe('an event is read with the ABI of its emitter', () => {
     const [factory, right] = [evm.deploy(artifact('Factory')), evm.deploy(artifact('Right'))]
     const snapshot = evm.snapshot()
     factory.send('make', [1])
-    const child = String(factory.read('last'))
+    const child = factory.read('last') as string
     evm.at(artifact('Left').abi, child)
     evm.restore(snapshot)
     evm.setCode(child, evm.getCode(right.address))

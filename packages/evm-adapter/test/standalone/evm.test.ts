@@ -19,7 +19,7 @@ describe.each([
   function open() {
     const evm = createEvm({ hardfork })
     const shop = evm.deploy(Shop)
-    return { evm, shop, token: evm.at(Token.abi, String(shop.read('token'))) }
+    return { evm, shop, token: evm.at(Token.abi, shop.read('token') as string) }
   }
 
   it('runs contracts that create and call each other, and decodes their events', () => {

@@ -20,7 +20,7 @@ it.each(['osaka', '2.x'] as const)(
     const model = createEvm({ hardfork })
     const shop = model.deploy(Shop, [], { from: SENDER })
     const salt = new Uint8Array(32)
-    const mortal = model.at(Mortal.abi, String(shop.read('make', [salt])))
+    const mortal = model.at(Mortal.abi, shop.read('make', [salt]) as string)
     const deployment = { to: undefined, data: fromHex(Object(Shop).evm.bytecode.object) }
     const call = fc.constantFrom<{ to: string | undefined; data: Uint8Array }>(
       ...[0, 60, 40].map((n) => ({ to: shop.address, data: shop.encode('attempt', [SENDER, n]) })),

@@ -14,9 +14,9 @@ describe.each(['osaka', '2.x'] as const)('the saved state under the rules of %s'
   it('is equal in a replica that is loaded anew, reads, and returns to snapshots', async () => {
     const start = createEvm({ hardfork })
     const shop = start.deploy(Shop)
-    const token = start.at(Token.abi, String(shop.read('token')))
+    const token = start.at(Token.abi, shop.read('token') as string)
     const salt = new Uint8Array(32)
-    const mortal = start.at(Mortal.abi, String(shop.read('make', [salt])))
+    const mortal = start.at(Mortal.abi, shop.read('make', [salt]) as string)
     const genesis = start.save()
     const person = fc.constantFrom(...PEOPLE)
     const payment = fc.tuple(person, fc.constantFrom(0, 1, 50, 101))

@@ -1,7 +1,7 @@
 import { equalBytes, fromHex, isBcosError } from '@bcos-ts/common'
 import type { CryptoSuite } from '@bcos-ts/common/crypto'
 import { bytesArgument } from '@bcos-ts/common/internal'
-import type { Abi, AbiErrorItem, AnyAbi, ErrorOf } from './abi-types.ts'
+import type { Abi, AbiErrorItem, LooseAbi, ErrorOf } from './abi-types.ts'
 import { decodeErrorText, selectorOf, signatureOf } from './contract.ts'
 import { decodeAbi, type DecodedAbiValue } from './decode.ts'
 import { namedArguments } from './named-values.ts'
@@ -12,7 +12,7 @@ import type { AbiParameter } from './type.ts'
  * Reason why a contract reverted, from its output. `name` is that in the source code, `Error` for a message, or `Panic` for a
  * check of the compiler. `args` has the values by name, and those without a name by position.
  */
-export type ContractError<TAbi extends AnyAbi = Abi> = ErrorOf<TAbi> & {
+export type ContractError<TAbi extends LooseAbi = Abi> = ErrorOf<TAbi> & {
   /** Readable text: the message, the meaning of the panic, or name and arguments. */
   readonly text: string
 }
@@ -27,13 +27,13 @@ const DEPTH_MAX = 8
  * The error in the output of a failed call or transaction, with the errors of an ABI; `undefined` for unknown ones. To
  * decode errors of other contracts, add their ABIs to `abi`.
  */
-export function decodeContractError<const TAbi extends AnyAbi>(
+export function decodeContractError<const TAbi extends LooseAbi>(
   abi: TAbi,
   output: Uint8Array,
   suite: CryptoSuite,
 ): ContractError<TAbi> | undefined
 export function decodeContractError(
-  abi: AnyAbi,
+  abi: LooseAbi,
   output: Uint8Array,
   suite: CryptoSuite,
 ): ContractError | undefined {
@@ -46,7 +46,7 @@ interface Decoding {
   readonly depth: number
 }
 
-function decode(abi: AnyAbi, output: Uint8Array, decoding: Decoding): ContractError | undefined {
+function decode(abi: LooseAbi, output: Uint8Array, decoding: Decoding): ContractError | undefined {
   const { suite } = decoding
   if (output.length < SELECTOR_BYTES) return undefined
   const text = decodeErrorText(output, suite)
@@ -57,16 +57,15 @@ function decode(abi: AnyAbi, output: Uint8Array, decoding: Decoding): ContractEr
     const [code] = decodeAbi(['uint256'], output.subarray(SELECTOR_BYTES))
     return { name: 'Panic', args: { code: code ?? 0n }, text: panicMeaning(BigInt(String(code))) }
   }
-  const item = abi.find(
-    (one): one is AbiErrorItem =>
-      one.type === 'error' && equalBytes(selectorOf(errorSignature(one), suite), selector),
-  )
+  const item = abi
+    .filter((one): one is AbiErrorItem => one.type === 'error')
+    .find((one) => equalBytes(selectorOf(errorSignature(one), suite), selector))
   return item && ofItem(item, abi, output, decoding)
 }
 
 function ofItem(
   { name, inputs = [] }: AbiErrorItem,
-  abi: AnyAbi,
+  abi: LooseAbi,
   output: Uint8Array,
   decoding: Decoding,
 ): ContractError | undefined {
@@ -87,7 +86,7 @@ function ofItem(
 function textOf(
   parameter: AbiParameter | undefined,
   value: DecodedAbiValue,
-  abi: AnyAbi,
+  abi: LooseAbi,
   { suite, depth }: Decoding,
 ): string {
   if (Array.isArray(value)) {

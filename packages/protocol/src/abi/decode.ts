@@ -28,10 +28,7 @@ export function decodeExactly(
 ): DecodedAbiValue[] {
   const data = new AbiData(bytesArgument(bytes, 'data'), true)
   const values = decodeTuple(types.map(parseAbiType), { data, base: 0 })
-  const rest = data.bytes.subarray(data.end)
-  // Old compilers pad a text with too few or too many zeros.
-  const isPadding = data.hasByteString && (rest.length < WORD || isZero(rest))
-  data.demand(rest.length === 0 || isPadding, 'further bytes follow the values')
+  data.demand(data.length <= data.end, 'further bytes follow the values')
   return values
 }
 
@@ -47,9 +44,8 @@ class AbiData {
   readonly bytes: Uint8Array
   readonly length: number
   readonly isExact: boolean
-  /** Behind the last byte that was read. */
+  /** Behind the last value and its padding. */
   end = 0
-  hasByteString = false
   #left: number
 
   constructor(bytes: Uint8Array, isExact = false) {
@@ -169,6 +165,7 @@ function byteString(data: AbiData, at: number): Uint8Array {
   if (start + length > data.length) {
     throw new InvalidAbiError('data', `${length} bytes from byte ${start} are cut off`)
   }
-  data.hasByteString = true
+  // Old compilers put a word of any content behind an empty literal.
+  data.end = Math.max(data.end, start + WORD * (Math.ceil(length / WORD) || 1))
   return data.read(start, start + length)
 }

@@ -40,7 +40,7 @@ describe('a log', () => {
 
   it('fits with any padding of a text, and with bytes that are no UTF-8', () => {
     expect(valuesIn('string', text('a').subarray(0, 65))).toEqual(['a'])
-    expect(valuesIn('string', concatBytes(text(''), word(0)))).toEqual([''])
+    expect(valuesIn('string', concatBytes(text(''), word(7)))).toEqual([''])
     expect(valuesIn('string', text(fromHex('ff')))).toHaveLength(1)
   })
 })

@@ -3,7 +3,16 @@
  * @module
  */
 import type { AbiValue } from './encode.ts'
-import type { AbiParameter } from './type.ts'
+
+/** A parameter as a program may declare it. The ABIs of viem leave out an empty name. */
+export interface GivenParameter {
+  readonly name?: string | undefined
+  readonly type: string
+  readonly indexed?: boolean | undefined
+  readonly components?: readonly GivenParameter[]
+}
+
+export type FieldName<T> = T extends { readonly name: infer TName extends string } ? TName : ''
 
 /** A value for a parameter. A tuple is a list, or an object with the names of its components. */
 export type AbiArgument =
@@ -19,7 +28,7 @@ export type NamedAbiValue =
   | readonly NamedAbiValue[]
   | { readonly [name: string]: NamedAbiValue }
 
-type Parameters = readonly AbiParameter[]
+type Parameters = readonly GivenParameter[]
 type Hex = `0x${string}`
 
 export type ComponentsOf<T> = T extends { readonly components: infer TParts extends Parameters }
@@ -27,7 +36,7 @@ export type ComponentsOf<T> = T extends { readonly components: infer TParts exte
   : readonly []
 
 /** The type of a parameter without its dimensions. */
-type BaseOf<T extends AbiParameter> = T['type'] extends `${infer TBase}[${string}`
+type BaseOf<T extends GivenParameter> = T['type'] extends `${infer TBase}[${string}`
   ? TBase
   : T['type']
 
@@ -52,20 +61,20 @@ type Repeated<
 
 type AreNamed<T extends Parameters> = T extends readonly []
   ? false
-  : '' extends T[number]['name']
+  : '' extends FieldName<T[number]>
     ? false
     : true
 
 /** What the encoder accepts for a list of parameters. */
 export type ArgumentsOf<T extends Parameters> = { readonly [TAt in keyof T]: ArgumentOf<T[TAt]> }
-export type ArgumentOf<T extends AbiParameter> = WithDimensions<
+export type ArgumentOf<T extends GivenParameter> = WithDimensions<
   ArgumentOfBase<BaseOf<T>, ComponentsOf<T>>,
   T['type']
 >
 type ArgumentOfBase<TBase, TParts extends Parameters> = TBase extends 'tuple'
   ? | ArgumentsOf<TParts>
     | (AreNamed<TParts> extends true
-        ? { readonly [TPart in TParts[number] as TPart['name']]: ArgumentOf<TPart> }
+        ? { readonly [TPart in TParts[number] as FieldName<TPart>]: ArgumentOf<TPart> }
         : never)
   : TBase extends `${'u' | ''}int${string}`
     ? bigint | number
@@ -87,7 +96,7 @@ type Elementary<TBase> = TBase extends `${'u' | ''}int${string}`
 
 /** Decoded values by position, in structs too. */
 export type ListOf<T extends Parameters> = { readonly [TAt in keyof T]: ListedOf<T[TAt]> }
-type ListedOf<T extends AbiParameter> = WithDimensions<
+type ListedOf<T extends GivenParameter> = WithDimensions<
   BaseOf<T> extends 'tuple' ? ListOf<ComponentsOf<T>> : Elementary<BaseOf<T>>,
   T['type']
 >
@@ -95,9 +104,9 @@ type ListedOf<T extends AbiParameter> = WithDimensions<
 /** Decoded values as an object if all have names, and otherwise as a list. */
 export type StructOf<T extends Parameters> =
   AreNamed<T> extends true
-    ? { readonly [TPart in T[number] as TPart['name']]: NamedOf<TPart> }
+    ? { readonly [TPart in T[number] as FieldName<TPart>]: NamedOf<TPart> }
     : { readonly [TAt in keyof T]: NamedOf<T[TAt]> }
-export type NamedOf<T extends AbiParameter> = WithDimensions<
+export type NamedOf<T extends GivenParameter> = WithDimensions<
   BaseOf<T> extends 'tuple' ? StructOf<ComponentsOf<T>> : Elementary<BaseOf<T>>,
   T['type']
 >
@@ -108,11 +117,7 @@ export type RecordOf<T extends Parameters> = T extends unknown
       readonly [TAt in keyof T & `${number}` as KeyOf<T[TAt], TAt>]: LoggedOf<T[TAt]>
     }
   : never
-type KeyOf<T, TAt> = T extends { readonly name: infer TName extends string }
-  ? TName extends ''
-    ? TAt
-    : TName
-  : TAt
+type KeyOf<T, TAt> = FieldName<T> extends '' ? TAt : FieldName<T>
 
 /** A topic has only the hash of a text, an array or a struct. */
 type LoggedOf<T> = T extends {
@@ -120,6 +125,6 @@ type LoggedOf<T> = T extends {
   readonly type: 'string' | 'tuple' | `${string}]`
 }
   ? Hex
-  : T extends AbiParameter
+  : T extends GivenParameter
     ? NamedOf<T>
     : never

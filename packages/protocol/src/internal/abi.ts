@@ -8,6 +8,7 @@ export {
   type AbiErrorItem,
   type AnyAbi,
   type ArgumentsAnd,
+  asAnyAbi,
   type CallOf,
   type ConstructorArguments,
   type EventArguments,
@@ -20,8 +21,8 @@ export {
   type FunctionResults,
   type GivenArguments,
   itemsOf,
+  type LooseAbi,
   type ViewsOf,
-  type WithNames,
 } from '../abi/abi-types.ts'
 export { type ContractError, decodeContractError } from '../abi/contract-error.ts'
 export { decodeEventAs, eventItemOf } from '../abi/contract.ts'

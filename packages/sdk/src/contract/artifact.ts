@@ -7,7 +7,7 @@ import type { SuiteName } from '@bcos-ts/crypto'
 import { parseAbi } from '@bcos-ts/protocol/abi'
 import {
   type Abi,
-  type AnyAbi,
+  type LooseAbi,
   type ArtifactCode,
   codeTextOf,
   linkedCode,
@@ -16,7 +16,7 @@ import { addressOf } from '../address.ts'
 import { InvalidArtifactError } from '../errors.ts'
 
 /** A contract with its code for the standard suite. */
-export interface Artifact<TAbi extends AnyAbi = Abi> extends ArtifactCode {
+export interface Artifact<TAbi extends LooseAbi = Abi> extends ArtifactCode {
   readonly contractName?: string
   readonly abi: TAbi
   /** The code for national chains, which only `bcos-ts compile` writes. */
@@ -77,7 +77,7 @@ export function readArtifact(content: unknown): Artifact {
 
 /** The code to deploy, with the addresses of its libraries. Empty for an interface. Throws `SDK_INVALID_ARTIFACT`. */
 export function artifactCode(
-  artifact: Artifact<AnyAbi>,
+  artifact: Artifact<LooseAbi>,
   { suite = 'standard', libraries = {} }: ArtifactCodeOptions = {},
 ): Uint8Array {
   const refuse = (reason: string) =>

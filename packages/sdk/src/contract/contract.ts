@@ -9,8 +9,8 @@ import {
 } from '@bcos-ts/protocol/internal'
 import {
   type Abi,
-  type AnyAbi,
   type ArgumentsAnd,
+  asAnyAbi,
   type ConstructorArguments,
   type ContractError,
   decodeContractError,
@@ -19,6 +19,7 @@ import {
   type FunctionResult,
   type FunctionResults,
   type GivenArguments,
+  type LooseAbi,
   type ViewsOf,
 } from '@bcos-ts/protocol/internal/abi'
 import type { SigningAccount } from '../account.ts'
@@ -47,24 +48,27 @@ import type { DeployOptions } from './registration.ts'
 import { type ContractResult, type Results, resultsOf, withResults } from './results.ts'
 
 /** What a contract needs besides its address. `account` signs its transactions and is the caller of its calls. */
-export interface ContractInit<TAbi extends AnyAbi = Abi> {
+export interface ContractInit<TAbi extends LooseAbi = Abi> {
   readonly client: Client
   readonly account: SigningAccount
   readonly abi: TAbi
 }
 
 /** The same as {@link ContractInit}. Without an account, calls come from the zero address, and nothing can be sent. */
-export interface ReadingContractInit<TAbi extends AnyAbi = Abi> extends Omit<
+export interface ReadingContractInit<TAbi extends LooseAbi = Abi> extends Omit<
   ContractInit<TAbi>,
   'account'
 > {
   readonly account?: SigningAccount | undefined
 }
 
-type DeployArguments<TAbi extends AnyAbi> = ArgumentsAnd<ConstructorArguments<TAbi>, DeployOptions>
+type DeployArguments<TAbi extends LooseAbi> = ArgumentsAnd<
+  ConstructorArguments<TAbi>,
+  DeployOptions
+>
 
 /** A deployed contract. With an ABI declared `as const`, the compiler checks names, arguments and results. */
-export class Contract<const TAbi extends AnyAbi = Abi> {
+export class Contract<const TAbi extends LooseAbi = Abi> {
   /** 40 digits without `0x`. Answers contain the form of {@link address0x}. */
   readonly address: Address
   readonly #init: ReadingContractInit<TAbi>
@@ -93,7 +97,7 @@ export class Contract<const TAbi extends AnyAbi = Abi> {
    * Deploys an artifact of `bcos-ts compile`, Hardhat or Foundry, with the arguments of the constructor. Throws
    * `SDK_INVALID_ARTIFACT`, `SDK_TIME_UNIT` and the errors of `Client.send`.
    */
-  static deploy<const TAbi extends AnyAbi>(
+  static deploy<const TAbi extends LooseAbi>(
     init: Omit<ContractInit, 'abi'>,
     artifact: Artifact<TAbi>,
     ...rest: DeployArguments<TAbi>
@@ -102,12 +106,12 @@ export class Contract<const TAbi extends AnyAbi = Abi> {
    * Deploys byte code, as bytes or hex text, with the arguments of the constructor. Throws `SDK_TIME_UNIT` and the errors
    * of `Client.send`.
    */
-  static deploy<const TAbi extends AnyAbi>(
+  static deploy<const TAbi extends LooseAbi>(
     init: ContractInit<TAbi>,
     code: Uint8Array | string,
     ...rest: DeployArguments<TAbi>
   ): Promise<Contract<TAbi>>
-  static async deploy(...deployment: Deployment): Promise<Contract<AnyAbi>> {
+  static async deploy(...deployment: Deployment): Promise<Contract<LooseAbi>> {
     const [{ client, account }] = deployment
     const { abi, transaction } = await prepareDeployment(...deployment)
     const receipt = await client.send(account, transaction, abi)
@@ -115,13 +119,13 @@ export class Contract<const TAbi extends AnyAbi = Abi> {
   }
 
   /** Signs the transaction of {@link deploy} for an artifact, after the same checks, and sends nothing. */
-  static signDeployment<const TAbi extends AnyAbi>(
+  static signDeployment<const TAbi extends LooseAbi>(
     init: Omit<ContractInit, 'abi'>,
     artifact: Artifact<TAbi>,
     ...rest: DeployArguments<TAbi>
   ): Promise<Transaction>
   /** The same for byte code. */
-  static signDeployment<const TAbi extends AnyAbi>(
+  static signDeployment<const TAbi extends LooseAbi>(
     init: ContractInit<TAbi>,
     code: Uint8Array | string,
     ...rest: DeployArguments<TAbi>
@@ -175,7 +179,8 @@ export class Contract<const TAbi extends AnyAbi = Abi> {
   ): Promise<ContractResult<TAbi, TName, TArgs>> {
     const { client, abi } = this.#init
     const { account, transaction, forms } = this.#prepare(name, args)
-    return typed(this.#outcome(forms, await client.send(account, transaction, abi)))
+    const decode = this.#receiptDecoder(forms)
+    return typed(decode(await client.send(account, transaction, asAnyAbi(abi))))
   }
 
   /** What {@link send} returns or throws, for the receipt of a transaction that was sent in another way. */
@@ -188,7 +193,7 @@ export class Contract<const TAbi extends AnyAbi = Abi> {
       to: this.address,
       suite: await client.suite(),
     })
-    return typed(this.#outcome(forms, await client.requireSuccess(receipt, abi)))
+    return typed(this.#receiptDecoder(forms)(await client.requireSuccess(receipt, asAnyAbi(abi))))
   }
 
   /** The same as {@link send}, but returns the receipt of a failure too. */
@@ -300,13 +305,18 @@ export class Contract<const TAbi extends AnyAbi = Abi> {
     return { account, forms, transaction: { to: this.address, data: dataFor(account.suite) } }
   }
 
-  #outcome(forms: readonly AbiItem[], receipt: TransactionReceipt): ContractResult {
-    const logs = this.#source().decoder.readAll(receipt.logs, this.address, true)
-    return withResults({ receipt, ...logs }, () => resultsOf(forms, receipt.output, this.address))
+  /** A malformed ABI throws here, before anything is sent. */
+  #receiptDecoder(forms: readonly AbiItem[]): (receipt: TransactionReceipt) => ContractResult {
+    const { decoder, address } = this.#source()
+    return (receipt) =>
+      withResults({ receipt, ...decoder.readAll(receipt.logs, address, true) }, () =>
+        resultsOf(forms, receipt.output, address),
+      )
   }
 
   async #call(name: string, args: unknown): Promise<Results> {
-    const { client, account, abi } = this.#init
+    const { client, account } = this.#init
+    const abi = asAnyAbi(this.#init.abi)
     const { forms, dataFor } = prepareCall(abi, name, args)
     const data = dataFor(account?.suite ?? (await client.suite()))
     const [from, to, block] = [account?.address ?? ZERO_ADDRESS, this.address, this.#block]

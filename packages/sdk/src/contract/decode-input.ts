@@ -4,14 +4,14 @@ import type { CryptoSuite } from '@bcos-ts/protocol'
 import { decodeAbi, type DecodedAbiValue, selectorOf, signatureOf } from '@bcos-ts/protocol/abi'
 import {
   type Abi,
-  type AnyAbi,
+  type LooseAbi,
   type CallOf,
   itemsOf,
   namedArguments,
 } from '@bcos-ts/protocol/internal/abi'
 
 /** The decoded input of a transaction. A test of `name` narrows `args`, which has the values by name, and those without a name by position. */
-export type DecodedInput<TAbi extends AnyAbi = Abi> = CallOf<TAbi> & {
+export type DecodedInput<TAbi extends LooseAbi = Abi> = CallOf<TAbi> & {
   /** `transfer(address,uint256)`. */
   readonly signature: string
   /** In the order of the function. Structs are lists. */
@@ -24,13 +24,13 @@ const SELECTOR_BYTES = 4
  * Decodes the input of a transaction. Returns `undefined` when the ABI has no function with its selector. Throws
  * `PROTOCOL_INVALID_ABI` for incomplete arguments.
  */
-export function decodeInput<const TAbi extends AnyAbi>(
+export function decodeInput<const TAbi extends LooseAbi>(
   abi: TAbi,
   input: Uint8Array,
   suite: CryptoSuite,
 ): DecodedInput<TAbi> | undefined
 export function decodeInput(
-  abi: AnyAbi,
+  abi: LooseAbi,
   input: Uint8Array,
   suite: CryptoSuite,
 ): DecodedInput | undefined {

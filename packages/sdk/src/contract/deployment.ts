@@ -4,7 +4,7 @@
  */
 import { bytesArgument, concatBytes, fromHex } from '@bcos-ts/common/internal'
 import type { CryptoSuite } from '@bcos-ts/protocol'
-import { type AnyAbi, itemsOf } from '@bcos-ts/protocol/internal/abi'
+import { type AnyAbi, asAnyAbi, itemsOf, type LooseAbi } from '@bcos-ts/protocol/internal/abi'
 import type { SigningAccount } from '../account.ts'
 import type { Client, OutgoingTransaction } from '../client/client.ts'
 import { InvalidArtifactError, NoAccountError } from '../errors.ts'
@@ -15,8 +15,8 @@ import { assertTimeUnitsFit, timeMarkOf } from './time-units.ts'
 
 /** The arguments of `Contract.deploy`, in either form. */
 export type Deployment = [
-  init: { readonly client: Client; readonly account: SigningAccount; readonly abi?: AnyAbi },
-  code: Artifact<AnyAbi> | Uint8Array | string,
+  init: { readonly client: Client; readonly account: SigningAccount; readonly abi?: LooseAbi },
+  code: Artifact<LooseAbi> | Uint8Array | string,
   args?: unknown,
   options?: DeployOptions | undefined,
 ]
@@ -28,7 +28,7 @@ export async function prepareDeployment(
   const { client, account } = init
   if (account === undefined) throw new NoAccountError('deploy')
   const isArtifact = typeof given === 'object' && given !== null && 'abi' in given
-  const abi = init.abi ?? (isArtifact ? given.abi : [])
+  const abi = asAnyAbi(init.abi ?? (isArtifact ? given.abi : []))
   const found = isArtifact ? deployableCode(given, account.suite) : given
   const code = typeof found === 'string' ? fromHex(found) : bytesArgument(found, 'code')
   const constructor = itemsOf(abi).find(({ type }) => type === 'constructor')
@@ -43,7 +43,7 @@ export async function prepareDeployment(
   return { abi, transaction: { data, extraData } }
 }
 
-function deployableCode(artifact: Artifact<AnyAbi>, { name }: CryptoSuite): Uint8Array {
+function deployableCode(artifact: Artifact<LooseAbi>, { name }: CryptoSuite): Uint8Array {
   const code = artifactCode(artifact, { suite: name })
   if (code.length > 0) return code
   const reason = 'it has functions without a body and cannot be deployed'

@@ -3,7 +3,7 @@ import { type AbiItem, selectorOf, signatureOf } from '@bcos-ts/protocol/abi'
 import { type CryptoSuite, InvalidAbiError } from '@bcos-ts/protocol/internal'
 import {
   type AbiArgument,
-  type AnyAbi,
+  type LooseAbi,
   encodeArguments,
   type FunctionArguments,
   type FunctionName,
@@ -17,14 +17,14 @@ import { functionFor } from './find-item.ts'
  * The input of a call, for a contract that needs no address yet. The selector depends on the suite of the chain. Throws
  * `SDK_UNKNOWN_FUNCTION`, `SDK_AMBIGUOUS_FUNCTION` and `PROTOCOL_INVALID_ABI`.
  */
-export function encodeInput<const TAbi extends AnyAbi, TName extends FunctionName<TAbi>>(
+export function encodeInput<const TAbi extends LooseAbi, TName extends FunctionName<TAbi>>(
   abi: TAbi,
   name: TName,
   args: FunctionArguments<TAbi, TName>,
   suite: CryptoSuite,
 ): Uint8Array
 export function encodeInput(
-  abi: AnyAbi,
+  abi: LooseAbi,
   name: string,
   args: readonly AbiArgument[],
   suite: CryptoSuite,
@@ -39,7 +39,7 @@ export interface PreparedCall {
 }
 
 /** Encodes the arguments at once, because the caller may change them while the client asks for the suite. */
-export function prepareCall(abi: AnyAbi, name: string, given: unknown): PreparedCall {
+export function prepareCall(abi: LooseAbi, name: string, given: unknown): PreparedCall {
   const args = argumentList(given)
   const forms = functionFor(abi, name, args)
   // A later version may have renamed the fields of a struct.

@@ -6,7 +6,7 @@ import { bareHex, to0x, utf8 } from '@bcos-ts/common/internal'
 import type { Address, CryptoSuite } from '@bcos-ts/protocol'
 import { type AbiItem, signatureOf } from '@bcos-ts/protocol/abi'
 import {
-  type AnyAbi,
+  type LooseAbi,
   fitsAnyContract,
   itemsOf,
   type LogReading,
@@ -47,7 +47,7 @@ export class EventDecoder {
   readonly events: readonly AbiItem[]
   readonly #byTopic = new Map<string, AbiItem[]>()
 
-  constructor(abi: AnyAbi, suites: readonly CryptoSuite[]) {
+  constructor(abi: LooseAbi, suites: readonly CryptoSuite[]) {
     this.events = itemsOf(abi).filter(({ type }) => type === 'event')
     for (const item of this.events) {
       if (item.anonymous === true) continue

@@ -2,7 +2,7 @@
  * The events of a contract as programs get them, and the options that select them.
  * @module
  */
-import type { Abi, AnyAbi, EventFilter, EventName, EventOf } from '@bcos-ts/protocol/internal/abi'
+import type { Abi, LooseAbi, EventFilter, EventName, EventOf } from '@bcos-ts/protocol/internal/abi'
 import type { EventLog, WatchedLogs } from '../subscriptions/log-filter.ts'
 import type { WatchOptions } from '../subscriptions/subscription.ts'
 import type { UndecodedLogError } from './event-decoder.ts'
@@ -11,7 +11,7 @@ import type { UndecodedLogError } from './event-decoder.ts'
  * An event of a contract. A test of `name` narrows `args`, which has the values by name, and those without a name by
  * position. For an indexed text, array or struct only its hash is available, as `0x` text.
  */
-export type ContractEvent<TAbi extends AnyAbi = Abi, TName extends string = string> = EventOf<
+export type ContractEvent<TAbi extends LooseAbi = Abi, TName extends string = string> = EventOf<
   TAbi,
   TName
 > & {
@@ -21,7 +21,7 @@ export type ContractEvent<TAbi extends AnyAbi = Abi, TName extends string = stri
 
 /** An event with its position in the chain, from which a subscription can resume. */
 export type ResumableEvent<
-  TAbi extends AnyAbi = Abi,
+  TAbi extends LooseAbi = Abi,
   TName extends string = string,
 > = ContractEvent<TAbi, TName> & {
   readonly log: EventLog
@@ -30,7 +30,7 @@ export type ResumableEvent<
 }
 
 /** The name or the signature of an event, or `*` for all logs of a contract. A name stands for all its overloads. */
-export type EventChoice<TAbi extends AnyAbi> = EventName<TAbi> | '*'
+export type EventChoice<TAbi extends LooseAbi> = EventName<TAbi> | '*'
 
 /** Narrows a subscription to a range of blocks and to topics. */
 export interface ContractEventsOptions
@@ -48,12 +48,12 @@ export interface ContractEventsOptions
 }
 
 /** Narrows events by their values, indexed or not: `{ args: { to: account.address0x } }`. */
-export interface EventArgumentsOption<TAbi extends AnyAbi, TName extends string> {
+export interface EventArgumentsOption<TAbi extends LooseAbi, TName extends string> {
   readonly args?: EventFilter<TAbi, TName>
 }
 
 /** Narrows a search for past events. */
-export interface PastEventsOptions<TAbi extends AnyAbi, TName extends string>
+export interface PastEventsOptions<TAbi extends LooseAbi, TName extends string>
   extends
     EventArgumentsOption<TAbi, TName>,
     Pick<ContractEventsOptions, 'topics' | 'after' | 'onUndecoded'> {

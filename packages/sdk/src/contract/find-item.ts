@@ -1,7 +1,7 @@
 import { bareHex, equalBytes, InvalidArgumentError } from '@bcos-ts/common/internal'
 import type { Address, CryptoSuite } from '@bcos-ts/protocol'
 import { type AbiItem, selectorOf, signatureOf } from '@bcos-ts/protocol/abi'
-import { type AbiArgument, type AnyAbi, itemsOf, takes } from '@bcos-ts/protocol/internal/abi'
+import { type AbiArgument, type LooseAbi, itemsOf, takes } from '@bcos-ts/protocol/internal/abi'
 import { AmbiguousFunctionError, UnknownFunctionError } from '../errors.ts'
 import type { TransactionReceipt } from '../receipt.ts'
 
@@ -9,13 +9,13 @@ import type { TransactionReceipt } from '../receipt.ts'
  * Finds a function by name or signature. Among functions with the same name, the number of arguments must be unique.
  * Throws `SDK_UNKNOWN_FUNCTION`, `SDK_AMBIGUOUS_FUNCTION`.
  */
-export function functionNamed(abi: AnyAbi, name: string, argumentCount: number): AbiItem {
+export function functionNamed(abi: LooseAbi, name: string, argumentCount: number): AbiItem {
   return formsNamed(abi, name, ({ inputs = [] }) => inputs.length === argumentCount).at(-1)!
 }
 
 /** The same for the arguments of a program, whose types decide too. The ABI of several versions declares a function several times. */
 export function functionFor(
-  abi: AnyAbi,
+  abi: LooseAbi,
   name: string,
   args: readonly AbiArgument[],
 ): readonly AbiItem[] {
@@ -29,7 +29,7 @@ export function functionFor(
 
 /** The declarations of the function that a transaction has called. Throws `COMMON_INVALID_ARGUMENT` if it has called anything else. */
 export function functionCalledBy(
-  abi: AnyAbi,
+  abi: LooseAbi,
   name: string,
   receipt: TransactionReceipt,
   { to, suite }: { readonly to: Address; readonly suite: CryptoSuite },
@@ -45,7 +45,7 @@ export function functionCalledBy(
 
 /** Applies the conditions in order, until one signature is left. */
 function formsNamed(
-  abi: AnyAbi,
+  abi: LooseAbi,
   name: string,
   ...conditions: readonly ((item: AbiItem) => boolean)[]
 ): readonly AbiItem[] {

@@ -7,7 +7,7 @@ import type { Address } from '@bcos-ts/protocol'
 import { type AbiItem, signatureOf } from '@bcos-ts/protocol/abi'
 import {
   type Abi,
-  type AnyAbi,
+  type LooseAbi,
   type FunctionResult,
   type FunctionResults,
   namedResult,
@@ -20,7 +20,7 @@ import type { ContractEvent } from './event-types.ts'
 
 /** Result of a transaction to a contract. If its output does not fit the ABI, reading `result` or `values` throws `SDK_UNDECODED_RESULT`. */
 export interface ContractResult<
-  TAbi extends AnyAbi = Abi,
+  TAbi extends LooseAbi = Abi,
   TName extends string = string,
   TArgs = unknown,
 > {
