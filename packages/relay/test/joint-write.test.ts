@@ -132,8 +132,7 @@ it('everybody can repeat a decision that a contract has not carried out', async 
   await joint.send('add', number, HERE, joint.address, seats.address, seat(50))
   await seats.send('close', true)
   const { events } = await joint.send('complete', number)
-  const unfinished = events.find(({ name }) => name === 'Unfinished')?.args['id']
-  const id = unfinished as string
+  const id = events.find(({ name }) => name === 'Unfinished')!.args['id']!
   const stranger = joint.as(generateAccount(standardSuite))
   await expect(stranger.send('repeat', id)).rejects.toThrow(/not carried out/)
   await seats.send('close', false)

@@ -45,6 +45,7 @@ export {
   type Abi,
   type AnyAbi,
   type ConstructorArguments,
+  type ErrorOf,
   type EventArguments,
   type EventName,
   type FunctionArguments,
@@ -52,6 +53,7 @@ export {
   type FunctionResult,
   type FunctionResults,
   type LooseAbi,
+  type NamedAbiValue,
   type ArtifactCode,
   type ContractError,
   decodeContractError,
@@ -66,7 +68,7 @@ export type { CompiledContract } from './contract/compiled-contract.ts'
 export { type DecodedInput, decodeInput } from './contract/decode-input.ts'
 export { encodeInput } from './contract/encode-input.ts'
 export { Contract, type ContractInit, type ReadingContractInit } from './contract/contract.ts'
-export type { UndecodedLogError } from './contract/event-decoder.ts'
+export type { UndecodedLogError } from './contract/undecoded-log.ts'
 export type {
   ContractEvent,
   ContractEventsOptions,

@@ -218,10 +218,7 @@ type Conditions<TValues, TKeys extends keyof TValues = keyof TValues> = [TKeys] 
   : { readonly [TKey in TKeys]?: TValues[TKey] | readonly TValues[TKey][] | null | undefined }
 
 /** What is decoded with an entry that the compiler does not know. */
-interface AnyDecoded {
-  readonly name: string
-  readonly args: Readonly<Record<string, NamedAbiValue>>
-}
+type AnyDecoded = Readonly<{ name: string; args: Readonly<Record<string, NamedAbiValue>> }>
 
 /** A union with one member for each entry, so that a test of `name` narrows `args`. */
 type Decoded<TItem> = TItem extends unknown

@@ -11,6 +11,7 @@ export {
   asAnyAbi,
   type CallOf,
   type ConstructorArguments,
+  type ErrorOf,
   type EventArguments,
   type EventFilter,
   type EventName,

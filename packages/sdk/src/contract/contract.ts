@@ -32,7 +32,7 @@ import { assertChecksum } from './checksum.ts'
 import { type DecodedInput, decodeInput } from './decode-input.ts'
 import { type Deployment, prepareDeployment } from './deployment.ts'
 import { prepareCall } from './encode-input.ts'
-import { EventDecoder, type UndecodedLogError } from './event-decoder.ts'
+import { EventDecoder } from './event-decoder.ts'
 import { type EventSource, searchContract, watchContract } from './event-stream.ts'
 import type {
   ContractEvent,
@@ -46,6 +46,7 @@ import { functionCalledBy } from './find-item.ts'
 import { assertBlockNumber, readAtBlock } from './read-at-block.ts'
 import type { DeployOptions } from './registration.ts'
 import { type ContractResult, type Results, resultsOf, withResults } from './results.ts'
+import type { UndecodedLogError } from './undecoded-log.ts'
 
 /** What a contract needs besides its address. `account` signs its transactions and is the caller of its calls. */
 export interface ContractInit<TAbi extends LooseAbi = Abi> {

@@ -11,7 +11,7 @@ import type { SearchedLogs } from '../subscriptions/index-search.ts'
 import type { EventLog } from '../subscriptions/log-filter.ts'
 import { positionOf } from '../subscriptions/position.ts'
 import type { Subscription } from '../subscriptions/subscription.ts'
-import { type EventDecoder, eventOf, UndecodedLogError } from './event-decoder.ts'
+import { type EventDecoder, eventOf } from './event-decoder.ts'
 import { EventSelection } from './event-filter.ts'
 import type {
   ContractEventsOptions,
@@ -19,6 +19,7 @@ import type {
   PastEventsOptions,
   ResumableEvent,
 } from './event-types.ts'
+import { UndecodedLogError } from './undecoded-log.ts'
 
 /** The contract whose events are read. */
 export interface EventSource {

@@ -5,7 +5,7 @@
 import type { Abi, LooseAbi, EventFilter, EventName, EventOf } from '@bcos-ts/protocol/internal/abi'
 import type { EventLog, WatchedLogs } from '../subscriptions/log-filter.ts'
 import type { WatchOptions } from '../subscriptions/subscription.ts'
-import type { UndecodedLogError } from './event-decoder.ts'
+import type { UndecodedLogError } from './undecoded-log.ts'
 
 /**
  * An event of a contract. A test of `name` narrows `args`, which has the values by name, and those without a name by

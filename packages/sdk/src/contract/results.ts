@@ -15,8 +15,8 @@ import {
 } from '@bcos-ts/protocol/internal/abi'
 import { SdkError } from '../errors.ts'
 import type { TransactionReceipt } from '../receipt.ts'
-import type { UndecodedLogError } from './event-decoder.ts'
 import type { ContractEvent } from './event-types.ts'
+import type { UndecodedLogError } from './undecoded-log.ts'
 
 /** Result of a transaction to a contract. If its output does not fit the ABI, reading `result` or `values` throws `SDK_UNDECODED_RESULT`. */
 export interface ContractResult<
