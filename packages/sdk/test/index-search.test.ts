@@ -98,6 +98,23 @@ describe('a search of old events', () => {
     expect(await reader(change).clock.pastEvents(BOTH)).toEqual(expected)
   })
 
+  it('drops an answer of the index if the chain has changed during the search', async () => {
+    const transport = httpTransport({ url: chain.url })
+    let isChanged = false
+    const request = async (method: string, params: readonly unknown[]): Promise<unknown> => {
+      const answer = await transport.request(method, params)
+      if (method === 'findEvents') {
+        isChanged = true
+        return { ...recordOf(answer), items: [] }
+      }
+      if (method !== 'getBlockHashByNumber' || !isChanged) return answer
+      isChanged = false
+      return `0x${'ab'.repeat(32)}`
+    }
+    const clock = new Contract(address, { client: clientOf({ ...transport, request }), abi })
+    expect(await clock.pastEvents('Tock')).toHaveLength(9)
+  })
+
   it('does not trust the index in a client that verifies', async () => {
     const trusted = { number: 0, hash: await chain.client.getBlockHashByNumber(0) }
     const { clock, count } = reader(undefined, { verify: { trusted } })

@@ -7,7 +7,7 @@ import { fromHex } from '@bcos-ts/common'
 import type { IndexedEvent } from '@bcos-ts/protocol/internal/ports'
 import type { GroupQueries } from '../client/group-queries.ts'
 import { address0x } from '../client/hex.ts'
-import { hasReached } from './continuity.ts'
+import { AbandonedBlockError } from '../errors.ts'
 import { type EventLog, isWanted, logsOf, type LogPattern, type WatchedLogs } from './log-filter.ts'
 import { isBehind } from './position.ts'
 import type { SharedReads } from './shared-reads.ts'
@@ -63,13 +63,12 @@ export class IndexSearch {
   async *parts(from: number, to: number): AsyncGenerator<Found<SearchedBlock>> {
     const reads = this.#reads
     const blockHash = await reads.hash(to)
-    const end = { blockNumber: to, transactionIndex: 0, logIndex: 0, blockHash }
     while (from <= to) {
       const found = await this.#part(from, to)
       if (found === undefined) return
       const hash = found.last === to ? blockHash : await reads.hash(found.last)
       // After a restore, the logs and the hashes could be of different chains.
-      if (!(await hasReached(reads, end))) return
+      if ((await reads.hash(to)) !== blockHash) throw new AbandonedBlockError(to)
       yield { logs: found.logs, last: { number: found.last, hash } }
       from = found.last + 1
     }
