@@ -8,8 +8,10 @@ export {
   type AbiErrorItem,
   type AnyAbi,
   type ArgumentsAnd,
+  asAnyAbi,
   type CallOf,
   type ConstructorArguments,
+  type ErrorOf,
   type EventArguments,
   type EventFilter,
   type EventName,
@@ -20,8 +22,8 @@ export {
   type FunctionResults,
   type GivenArguments,
   itemsOf,
+  type LooseAbi,
   type ViewsOf,
-  type WithNames,
 } from '../abi/abi-types.ts'
 export { type ContractError, decodeContractError } from '../abi/contract-error.ts'
 export { decodeEventAs, eventItemOf } from '../abi/contract.ts'
