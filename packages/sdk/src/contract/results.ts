@@ -7,7 +7,7 @@ import type { Address } from '@bcos-ts/protocol'
 import { type AbiItem, signatureOf } from '@bcos-ts/protocol/abi'
 import {
   type Abi,
-  type AnyAbi,
+  type LooseAbi,
   type FunctionResult,
   type FunctionResults,
   namedResult,
@@ -15,12 +15,12 @@ import {
 } from '@bcos-ts/protocol/internal/abi'
 import { SdkError } from '../errors.ts'
 import type { TransactionReceipt } from '../receipt.ts'
-import type { UndecodedLogError } from './event-decoder.ts'
 import type { ContractEvent } from './event-types.ts'
+import type { UndecodedLogError } from './undecoded-log.ts'
 
 /** Result of a transaction to a contract. If its output does not fit the ABI, reading `result` or `values` throws `SDK_UNDECODED_RESULT`. */
 export interface ContractResult<
-  TAbi extends AnyAbi = Abi,
+  TAbi extends LooseAbi = Abi,
   TName extends string = string,
   TArgs = unknown,
 > {
