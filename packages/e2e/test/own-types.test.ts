@@ -1,7 +1,8 @@
 /** The types that a program gets for its own native contracts and JSON-RPC methods, and the values behind them. */
+import { createEvm, type Evm } from '@bcos-ts/evm-adapter'
 import { chainContracts, startDevNode } from '@bcos-ts/node'
 import { defineParts, type Parts } from '@bcos-ts/node/parts'
-import { defineContract, refuse } from '@bcos-ts/precompiled'
+import { defineContract, forEvm, refuse } from '@bcos-ts/precompiled'
 import { Client, Contract, generateAccount, httpTransport } from '@bcos-ts/sdk'
 import { afterAll, beforeAll, describe, expect, expectTypeOf, it, onTestFinished } from 'vitest'
 import { Cluster, suites } from '../../node/test/cluster.ts'
@@ -65,6 +66,20 @@ describe.each([false, true])('a native contract in the SDK, national: %s', (isGu
       'its versions',
     )
   })
+})
+
+it('gives a native contract in an EVM its types', () => {
+  const other = defineContract({
+    name: 'Other',
+    address: 0x5101,
+    functions: { 'ping()': () => {} },
+  })
+  const evm = createEvm({ contracts: [forEvm(first), forEvm(other)] })
+  evm.native('Quota').send('use', ['farm', 5])
+  expectTypeOf(evm.native('Quota').read('usedBy', ['farm'])).toEqualTypeOf<bigint>()
+  expectTypeOf(evm).toExtend<Evm>()
+  // @ts-expect-error -- that is a function of the other contract
+  expect(() => evm.native('Quota').send('ping')).toThrow('ping')
 })
 
 const parts = defineParts({

@@ -119,7 +119,7 @@ describe('call data', async () => {
 
   it('get an answer after any change of a byte', async () => {
     const [place] = abiOf(allTypes)
-    const good = encodeAbi(place!.inputs!, [
+    const good = encodeAbi(place!.inputs, [
       1,
       [
         BOB,

@@ -32,6 +32,7 @@ import {
   Transaction,
   type TransactionFields,
 } from '@bcos-ts/protocol/internal'
+import { fastSuiteOf } from '#fast-suite'
 import { addressOf, type WithAddress0x } from './address.ts'
 
 /** Signs transactions. Its key may be outside of this process: see {@link accountOfSigner}. */
@@ -51,7 +52,8 @@ export interface Account extends SigningAccount, WithAddress0x {
 
 /** The account of 64 hexadecimal digits, with or without `0x`. Throws `CRYPTO_INVALID_KEY`. */
 export function accountOf(secretKey: string | Uint8Array, suite: CryptoSuite): Account {
-  const keys: KeyPair = suite.keyPair(
+  const fast = fastSuiteOf(suite)
+  const keys: KeyPair = fast.keyPair(
     typeof secretKey === 'string' ? keyOf(secretKey) : copyOfArgument(secretKey, 'secretKey'),
   )
   return {
@@ -59,7 +61,7 @@ export function accountOf(secretKey: string | Uint8Array, suite: CryptoSuite): A
     publicKey: keys.publicKey,
     suite,
     // The mark tells a `HiddenWallet` that signing waits for nothing.
-    sign: Object.assign((fields: TransactionFields) => signTransaction(fields, keys, suite), {
+    sign: Object.assign((fields: TransactionFields) => signTransaction(fields, keys, fast), {
       isOfSdk: true,
     }),
   }

@@ -37,7 +37,7 @@ import { type Block, decodeState, encodeState } from './saved-state.ts'
 import { FetchedState, isPromise, type Rounds, type StateSource } from './state-source.ts'
 
 /** The settings of an EVM. Replicas of one state need the same. */
-export interface EvmOptions {
+export interface EvmOptions<TNative extends StandaloneContract = StandaloneContract> {
   /** @default 'osaka' */
   readonly hardfork?: Hardfork | undefined
   /** The gas limit of a call that names none. @default 300_000_000 */
@@ -49,7 +49,7 @@ export interface EvmOptions {
   /** The curves of the precompiled contracts for KZG, BLS12-381 and P-256. @default loaded by Node.js at their first use */
   readonly curves?: OsakaCrypto | undefined
   /** Contracts in TypeScript, each as `forEvm(contract)` of `@bcos-ts/precompiled`. @default none */
-  readonly contracts?: readonly StandaloneContract[] | undefined
+  readonly contracts?: readonly TNative[] | undefined
   /** Supplies the accounts and slots that this EVM has not written. @default an empty state */
   readonly state?: StateSource | undefined
 }
@@ -67,17 +67,26 @@ export interface EvmSnapshot {
   readonly [Symbol.toStringTag]: 'EvmSnapshot'
 }
 
+/** The ABI of the contracts that can have a name. */
+type AbiOfNative<TNative extends StandaloneContract, TName> = TNative extends unknown
+  ? [TName & TNative['name']] extends [never]
+    ? never
+    : TNative['abi']
+  : never
+
 const EVM_OPTIONS = ['hardfork', 'gas', 'chainId', 'suite', 'curves', 'contracts', 'state']
 const DEPLOY_OPTIONS = [...CALL_OPTIONS, 'libraries', 'name']
 const CALL_FIELDS = ['to', 'data', ...CALL_OPTIONS]
 
 /** Creates an EVM with its state in memory. Throws `PROTOCOL_INVALID_OPTION`. */
-export function createEvm(options: EvmOptions = {}): Evm {
+export function createEvm<TNative extends StandaloneContract = StandaloneContract>(
+  options: EvmOptions<TNative> = {},
+): Evm<TNative> {
   return new Evm(options)
 }
 
 /** Contracts and their state in memory. Every method is synchronous, and depends only on its arguments and the state. */
-export class Evm {
+export class Evm<TNative extends StandaloneContract = StandaloneContract> {
   /** The sender of a call without `from`. */
   readonly defaultSender: `0x${string}` = DEFAULT_SENDER
   readonly hardfork: Hardfork
@@ -87,7 +96,7 @@ export class Evm {
   readonly #fetched: FetchedState | undefined
   readonly #snapshots = new WeakMap<EvmSnapshot, { accounts: Accounts; block: Block }>()
 
-  constructor(options: EvmOptions) {
+  constructor(options: EvmOptions<TNative>) {
     assertNames('the options of an EVM', options, EVM_OPTIONS)
     const {
       hardfork = 'osaka',
@@ -153,6 +162,7 @@ export class Evm {
   }
 
   /** One of the option `contracts`, by the name in its definition. */
+  native<TName extends string>(name: TName): EvmContract<AbiOfNative<TNative, TName>>
   native(name: string): EvmContract {
     const [found, other] = this.#contracts.filter((one) => one.name === name)
     const names = this.#contracts.map((one) => one.name).join(', ') || 'none'

@@ -46,7 +46,10 @@ export function defineContract<
   TSignature extends string,
   const TState extends StateTypes = Record<string, never>,
   const TEvent extends string = never,
->(definition: ContractDefinition<TState, TEvent, TSignature>): DefinedContract<TSignature, TEvent> {
+  TName extends string = string,
+>(
+  definition: ContractDefinition<TState, TEvent, TSignature, TName>,
+): DefinedContract<TSignature, TEvent, TName> {
   assertRecord(definition, 'the definition', OF_CONTRACT)
   const { name, address, extension, since, sameResultsAs, functions, events = [] } = definition
   const state: StateTypes = definition.state ?? {}
@@ -70,7 +73,7 @@ export function defineContract<
     throw new InvalidDeclarationError(name, 'two events have the same name')
   const signatures: TSignature[] = []
   for (const signature in functions) signatures.push(signature)
-  const contract: Omit<DefinedContract<TSignature, TEvent>, 'abi'> = {
+  const contract: Omit<DefinedContract<TSignature, TEvent, TName>, 'abi'> = {
     name,
     address,
     summary,

@@ -56,9 +56,14 @@ export interface FunctionDefinition<S, TState, TEvent> {
 }
 
 /** The argument of `defineContract`. */
-export interface ContractDefinition<TState, TEvent extends string, TSignature extends string> {
+export interface ContractDefinition<
+  TState,
+  TEvent extends string,
+  TSignature extends string,
+  TName extends string = string,
+> {
   /** The name in Solidity and in the messages of receipts. */
-  readonly name: string
+  readonly name: TName
   /** From 0x5001 to 0xffff. The state belongs to the address. */
   readonly address: number
   /** One sentence for the Solidity interface. */
@@ -84,7 +89,9 @@ export interface ContractDefinition<TState, TEvent extends string, TSignature ex
 export interface DefinedContract<
   TSignature extends string = string,
   TEvent extends string = string,
+  TName extends string = string,
 > extends NativeContract {
+  readonly name: TName
   /** The ABI, from whose type `Contract.native` of the SDK derives arguments, results and events. */
   readonly abi: Readonly<AbiOf<TSignature, TEvent>>
   readonly signatures: readonly TSignature[]

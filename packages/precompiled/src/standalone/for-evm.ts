@@ -5,7 +5,6 @@ import type { NativeContracts } from '@bcos-ts/protocol/ports'
 import { exceptionText } from '../custom/mistake.ts'
 import type { DefinedContract } from '../define/definition.ts'
 import { nativeAddress } from '../framework/address.ts'
-import { abiOf } from '../framework/describe.ts'
 import { createNativeContracts } from '../framework/native-contracts.ts'
 import { slotTables } from './slot-tables.ts'
 
@@ -13,13 +12,15 @@ import { slotTables } from './slot-tables.ts'
  * Prepares a contract of `defineContract` for the option `contracts` of `createEvm` in `@bcos-ts/evm-adapter`. It runs
  * there with the checks and the gas of a node. Each EVM has its own state.
  */
-export function forEvm(contract: DefinedContract): StandaloneContract {
+export function forEvm<TContract extends DefinedContract>(
+  contract: TContract,
+): StandaloneContract<TContract['name'], TContract['abi']> {
   const contracts = aloneInGroup(contract)
   const address = nativeAddress(contract.address)
   return {
     name: contract.name,
     address,
-    abi: abiOf(contract),
+    abi: contract.abi,
     open(host) {
       const { suite, hasEthereum } = host
       const onFailure = (cause: unknown): void => host.onFailure(cause, exceptionText(cause))

@@ -18,9 +18,12 @@ export interface StandaloneHost {
 }
 
 /** A native contract for an EVM without a chain: a result of `forEvm` of `@bcos-ts/precompiled`. Its members can change in any release. */
-export interface StandaloneContract {
-  readonly name: string
+export interface StandaloneContract<
+  TName extends string = string,
+  TAbi extends readonly AbiItem[] = readonly AbiItem[],
+> {
+  readonly name: TName
   readonly address: Address
-  readonly abi: readonly AbiItem[]
+  readonly abi: TAbi
   readonly open: (host: StandaloneHost) => (call: NativeCall) => NativeOutcome
 }
