@@ -258,6 +258,9 @@ catalogs:
     '@typescript/native':
       specifier: npm:typescript@7.1.2
       version: 7.1.2
+    acorn:
+      specifier: 8.19.2
+      version: 8.19.2
     ajv:
       specifier: 8.21.0
       version: 8.21.0
@@ -1518,6 +1521,9 @@ importers:
       '@bcos-ts/protocol':
         specifier: workspace:^
         version: link:../protocol
+      acorn:
+        specifier: 'catalog:'
+        version: 8.19.2
     devDependencies:
       '@bcos-ts/crypto':
         specifier: workspace:^
@@ -4002,6 +4008,11 @@ packages:
     resolution: {integrity: sha512-rE953YTErUDjIGLSJLf0OXT8AsdAFY8mI6ghNtJxWLNz5LqNYWCIJ8QfIZlDQI+QtmVUOGB59UrxMVdZ1Kni9Q==}
     engines: {node: '>= 0.6'}
 
+  acorn@8.19.2:
+    resolution: {integrity: sha512-UlXz1bm+5jr58+6wbIbp2doUeFW8j+aQzLQjdP5o3jymYJ4GzQcYgqEKrMXG+4GSaQ3UB6pF6TmtxQwLmLq6gA==}
+    engines: {node: '>=0.4.0'}
+    hasBin: true
+
   aes-js@4.0.0-beta.5:
     resolution: {integrity: sha512-G965FqalsNyrPqgEGON7nIx1e/OVENSgiEIzyC63haUMuvNnwIgIjMs52hlTCKhkBny7A2ORNlfY9Zu+jmGk1Q==}
 
@@ -6445,6 +6456,8 @@ snapshots:
     dependencies:
       mime-types: 2.1.35
       negotiator: 0.6.5
+
+  acorn@8.19.2: {}
 
   aes-js@4.0.0-beta.5: {}
 

@@ -57,6 +57,7 @@ catalog:
   '@noble/hashes': 2.5.1
   '@openzeppelin/contracts': 5.7.0
   '@scure/bip39': 2.5.0
+  acorn: 8.19.2
   aws4fetch: 1.0.20
   classic-level: 3.0.0
   cli-table3: 0.6.5

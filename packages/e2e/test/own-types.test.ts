@@ -68,6 +68,47 @@ describe.each([false, true])('a native contract in the SDK, national: %s', (isGu
   })
 })
 
+it('reads each block with the names of its own version', async () => {
+  const scale = { name: 'Scale', address: 0x5100 }
+  const inGrams = defineContract({
+    ...scale,
+    events: ['Weighed(uint64 grams)'],
+    functions: {
+      'weigh()': ({ emit }) => emit('Weighed', 1000n),
+      'last() view returns (uint64 weight, uint64 price)': () => [1n, 2n],
+    },
+  })
+  const inKilos = defineContract({
+    ...scale,
+    since: 2,
+    events: ['Weighed(uint64 kilos)', 'Checked()'],
+    functions: {
+      'weigh()': ({ emit }) => emit('Weighed', 1n),
+      'check()': ({ emit }) => emit('Checked'),
+      'last() view returns (uint64 price, uint64 weight)': () => [2n, 1n],
+    },
+  })
+  const chain = await startDevNode({ contracts: (all) => chainContracts(all, [inGrams, inKilos]) })
+  const client = new Client({ transport: httpTransport({ url: chain.url }), pollMs: 20 })
+  onTestFinished(() => client.close().then(() => chain.stop()))
+  const init = { client, account: generateAccount(await client.suite()) }
+  const contract = Contract.native([inGrams, inKilos], init)
+  for (const args of [{ grams: 1000n }, { kilos: 1n }]) {
+    expect((await contract.send('weigh')).events).toEqual([{ name: 'Weighed', args }])
+    expect({ ...(await contract.read('last')) }).toEqual({ weight: 1n, price: 2n })
+  }
+  expect({ ...(await contract.at({ block: 1n }).read('last')) }).toEqual({ weight: 1n, price: 2n })
+  const events = await contract.pastEvents('Weighed')
+  expect(events.map(({ args }) => args)).toEqual([{ grams: 1000n }, { kilos: 1n }])
+
+  const joined = new Contract(contract.address, { client, abi: [...inGrams.abi, ...inKilos.abi] })
+  await expect(joined.read('last')).rejects.toThrow('order their names differently')
+  await contract.send('check')
+  await expect(Contract.native(inGrams, init).pastEvents('Weighed')).rejects.toMatchObject({
+    code: 'SDK_UNDECODED_LOG',
+  })
+})
+
 it('gives a native contract in an EVM its types', () => {
   const other = defineContract({
     name: 'Other',
@@ -93,6 +134,11 @@ const parts = defineParts({
         used: await group.native(first).read('usedBy', farm),
       }),
     },
+    forgetful: {
+      isOfGroup: true,
+      params: ['string'],
+      run: ({ group }, [farm]) => ({ used: group.native(first).read('usedBy', farm) }),
+    },
     getHeight: { isOfGroup: true, params: [], run: ({ group }) => group.chain.height() },
     repeat: { params: ['string', 'integer'], run: (_, [text, count]) => text.repeat(count) },
     hash: { params: [], run: ({ suite }) => suite.hash(new Uint8Array()) },
@@ -114,7 +160,7 @@ describe('own JSON-RPC methods in the SDK', () => {
   it('have the parameters of their declaration, and their result as JSON has it', async () => {
     const [ofGroup, ofNode] = [client.methods<typeof parts>(), client.node.methods<typeof parts>()]
     expectTypeOf(parts).toExtend<Parts>()
-    expectTypeOf<keyof typeof ofGroup>().toEqualTypeOf<'getUsed' | 'getHeight'>()
+    expectTypeOf<keyof typeof ofGroup>().toEqualTypeOf<'getUsed' | 'forgetful' | 'getHeight'>()
     expectTypeOf(ofNode.repeat).parameters.toEqualTypeOf<[string, number]>()
     const used = await ofGroup.getUsed('farm')
     expectTypeOf(used).toEqualTypeOf<{ farm: string; used: `${bigint}` }>()
@@ -129,6 +175,10 @@ describe('own JSON-RPC methods in the SDK', () => {
 
   it('pass the refusal of a contract on', async () => {
     await expect(client.methods<typeof parts>().getUsed('')).rejects.toThrow('请填写农场')
+  })
+
+  it.for(['farm', ''])('fail if they forget to await a read of %j', async (farm) => {
+    await expect(client.methods<typeof parts>().forgetful(farm)).rejects.toThrow('without await')
   })
 
   it('do not compile with a wrong use of a parameter or a contract', () => {

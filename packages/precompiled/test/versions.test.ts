@@ -11,7 +11,7 @@ import {
   type NativeContract,
   refuse,
 } from '@bcos-ts/precompiled'
-import { versionsOf } from '@bcos-ts/precompiled/internal'
+import { versionsOf } from '@bcos-ts/precompiled/internal/versions'
 import type { AbiItem } from '@bcos-ts/protocol/abi'
 import { afterAll, describe, expect, expectTypeOf, it } from 'vitest'
 
@@ -19,7 +19,7 @@ const folder = mkdtempSync(join(tmpdir(), 'bcos-ts-versions-'))
 afterAll(() => rmSync(folder, { recursive: true }))
 
 const FILES: Readonly<Record<string, string>> = {
-  'quota.mts': `import { feeOf, guarded } from './rules.mts'
+  'quota.mts': `import { bonusOf, feeOf, guarded } from './rules.mts'
 import * as texts from './texts.mts'
 import { round } from './node_modules/rounding/index.mjs'
 const LIMITS = { first: 100n }
@@ -32,7 +32,7 @@ export default ({ defineContract, refuse }, bonus = 1n) => defineContract({
   functions: {
     'use(uint64 amount)'({ state, sender }, amount) {
       if (amount > LIMITS.first + bonus && !OWNERS.has(sender)) refuse(texts.tooMuch)
-      calls += 1, resets++
+      calls += 1, resets++, bonusOf(sender)
       state.used.set(round(amount + feeOf(amount), 'up'))
     },
     'reset()': { run: guarded(({ state }) => state.used.set(0n)), criticalFields: () => ['a'] },
@@ -40,7 +40,14 @@ export default ({ defineContract, refuse }, bonus = 1n) => defineContract({
 })`,
   'rules.mts': `const RATE = 3n
 export const feeOf = (amount) => (amount > 9n ? feeOf(amount / 2n) : amount * RATE)
-export const guarded = (run) => (call) => run(call)`,
+export const guarded = (run) => (call) => run(call)
+const TIERS = { gold: 5n, base: 6n }, STEP = 7n
+const times = (one, other) => one * other
+const tripled = times.bind(null, 11n)
+export const bonusOf = (name) => {
+  if (/^[a-z,]{2}$/.test(name)) { const STEP = 0xFFn; return STEP }
+  return tripled(Object.values(TIERS)[0]) + STEP * 1000n + { 'it': BigInt(\`\${name}\`) }.it
+}`,
   'texts.mts': `export const tooMuch = 'too much'`,
   'node_modules/rounding/index.mjs': 'export const round = (value) => value',
 }
@@ -58,7 +65,7 @@ function fingerprintAfter(before = '', after = ''): string {
 }
 
 describe('the fingerprint of a version', () => {
-  const FINGERPRINT = '6f9f92343023be2e'
+  const FINGERPRINT = '1a198405fb058936'
 
   it('is the same in every release, because nodes have stored it', () => {
     expect(fingerprintAfter()).toBe(FINGERPRINT)
@@ -72,6 +79,14 @@ describe('the fingerprint of a version', () => {
     ['an argument of a factory', 'bonus = 1n', 'bonus = 2n'],
     ['a helper in another file', '/ 2n', '/ 4n'],
     ['a constant of that helper', 'RATE = 3n', 'RATE = 4n'],
+    ['a blank in a pattern', '[a-z,]', '[a-z, ]'],
+    ['a sign in a pattern', '[a-z,]', '[a-z,;]'],
+    ['a count in a pattern', '{2}', '{2,}'],
+    ['a constant whose name a block declares again', 'STEP = 7n', 'STEP = 8n'],
+    ['a bound argument', '11n', '12n'],
+    ['a bound function', 'one * other', 'one + other'],
+    ['the order of members', 'gold: 5n, base: 6n', 'base: 6n, gold: 5n'],
+    ['brackets that change the order', '+ STEP * 1000n +', '+ STEP * (1000n + 0n) +'],
     ['a wrapped function', 'set(0n)', 'set(1n)'],
     ['the wrapper', '=> run(call)', '=> void run(call)'],
     ['a text of a refusal', 'too much', 'too  much'],
@@ -92,6 +107,12 @@ describe('the fingerprint of a version', () => {
       "(round(amount + feeOf(amount), 'up'))",
       '(\n round(amount+feeOf(amount), "up"),\n);',
     ],
+    ['brackets that clarify', 'STEP * 1000n', '(STEP * 1000n)'],
+    ['brackets around a parameter', 'bonusOf = (name)', 'bonusOf = name'],
+    ['the case of digits', '0xFFn', '0xffn'],
+    ['a separator of digits', '1000n', '1_000n'],
+    ['quotes around a key', "'it':", 'it:'],
+    ['a type in a template', 'name}`', '(name as string)!}`'],
     ['types', 'feeOf = (amount)', 'feeOf = (amount: bigint): bigint'],
     ['a member for a later version', 'first: 100n', 'first: 100n, second: 500n'],
     ['a further export', "'too much'", "'too much', later = 'later'"],

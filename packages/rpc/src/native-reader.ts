@@ -63,6 +63,16 @@ export function nativeReaders(
       )
     }
     // oxlint-disable-next-line typescript/no-unsafe-type-assertion -- the codec gives what the ABI says
-    return { read } as never
+    return { read: (...call: Parameters<typeof read>) => guarded(read(...call)) } as never
   }
+}
+
+/** A method that forgets `await` fails with a message. Otherwise it would answer `{}`, and a failed read would end the node. */
+function guarded(reading: Promise<unknown>): Promise<unknown> {
+  reading.catch(() => {})
+  return Object.assign(reading, {
+    toJSON(): never {
+      throw new RpcError('RPC_INTERNAL', 'the method has returned a read without await')
+    },
+  })
 }

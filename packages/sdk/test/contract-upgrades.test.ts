@@ -96,6 +96,37 @@ describe.each(SUITES)('on a %s chain', (suite) => {
       )
     })
 
+    it('reports an event whose signature has changed, unless a signature chooses one form', async () => {
+      const old = reader(v1.abi)
+      for (const args of [{}, { lot: 1 }])
+        await expect(old.pastEvents('Shipped', { args, to })).rejects.toMatchObject(
+          undecoded('unknown'),
+        )
+      await expect(old.events(['Shipped'], () => {}, { from: 0 }).ended).rejects.toMatchObject(
+        undecoded('unknown'),
+      )
+      expect(brief(await old.pastEvents('Shipped(uint256)'))).toBe('Shipped 1, Shipped 2')
+    })
+
+    it('needs only the chosen event in the ABI of a contract that cannot change', async () => {
+      const fixed = await Contract.deploy({ ...chain, abi: v1.abi }, v1.code)
+      await fixed.send('run', 7)
+      const abi = v1.abi.filter(({ name }) => name === 'Shipped')
+      const partial = new Contract(fixed.address, { client: chain.client, abi })
+      expect(brief(await partial.pastEvents('Shipped'))).toBe('Shipped 7')
+    })
+
+    it('finds an indexed text by the hash that its event has', async () => {
+      const range = { from: lastOfV1 + 1, to }
+      const [first] = await reader(v2.abi).pastEvents('Named', range)
+      const args = { name: first!.args['name'] }
+      expect(await reader(v2.abi).pastEvents('Named', { ...range, args })).toHaveLength(2)
+    })
+
+    it('refuses a struct that has grown', async () => {
+      await expect(reader(v1.abi).read('first')).rejects.toThrow('is the contract of this ABI')
+    })
+
     it('ends a subscription at such a log, and tells where it is', async () => {
       const seen: ResumableEvent[] = []
       const errors: Error[] = []

@@ -10,7 +10,7 @@ import {
 } from '@bcos-ts/chain-data/internal'
 import type { Startable } from '@bcos-ts/common'
 import { VersionExchange } from '@bcos-ts/ledger/internal'
-import { versionsOf } from '@bcos-ts/precompiled/internal'
+import { versionsOf } from '@bcos-ts/precompiled/internal/versions'
 import type { BlockStore } from '@bcos-ts/protocol/ports'
 import type { GroupContext } from './group-components.ts'
 

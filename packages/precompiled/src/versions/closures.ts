@@ -14,6 +14,8 @@ export interface Closure {
   readonly script: string
   /** The outer variables that any function of its scopes uses, without the global ones. */
   readonly variables: ReadonlyMap<string, unknown>
+  /** For a result of `bind`: the function, its `this` and its arguments. */
+  readonly bound?: readonly unknown[]
 }
 
 /** The inspector finds a value only by an expression, so values pass through this global variable. */
@@ -61,18 +63,35 @@ function inspect(session: Session, code: Code): Closure {
   )
   const internal = (name: string) => internalProperties.find((one) => one.name === name)?.value
   const location: Debugger.Location | undefined = internal('[[FunctionLocation]]')?.value
-  const objectId = internal('[[Scopes]]')?.objectId
-  if (location === undefined || objectId === undefined) return { script: '', variables: new Map() }
-  const functionDeclaration = `function () { ${hatch} = this }`
-  post(session, 'Runtime.callFunctionOn', { objectId, functionDeclaration })
-  const scopes: ArrayLike<{ description: string; object: object }> = Reflect.get(globalThis, HATCH)
+  const valueOf = (name: string) => {
+    const { objectId, value } = internal(name) ?? {}
+    if (objectId === undefined) return value
+    const functionDeclaration = `function () { ${hatch} = this }`
+    post(session, 'Runtime.callFunctionOn', { objectId, functionDeclaration })
+    return Reflect.get(globalThis, HATCH)
+  }
+  const bound = ['[[TargetFunction]]', '[[BoundThis]]', '[[BoundArgs]]'].map(valueOf)
+  if (bound[0] !== undefined) return { script: '', variables: new Map(), bound }
+  const scopes: ArrayLike<{ description: string; object: object }> = valueOf('[[Scopes]]')
+  if (location === undefined || scopes === undefined) return { script: '', variables: new Map() }
   const outermostFirst = Array.from(scopes)
     .filter(({ description }) => description !== 'Global')
     .toReversed()
   return {
     script: location.scriptId,
-    variables: new Map(outermostFirst.flatMap(({ object }) => Object.entries(object))),
+    variables: new Map(outermostFirst.flatMap(({ object }) => variablesOf(object))),
   }
+}
+
+/** A variable whose declaration has not run yet cannot be read. */
+function variablesOf(scope: object): [string, unknown][] {
+  return Object.getOwnPropertyNames(scope).flatMap((name): [string, unknown][] => {
+    try {
+      return [[name, Reflect.get(scope, name)]]
+    } catch {
+      return []
+    }
+  })
 }
 
 /** A session within a thread answers before `post` returns. */

@@ -1,7 +1,7 @@
 /// <reference types="node" />
 /**
  * Gives each version of a custom contract a fingerprint, by which nodes notice changed code before it changes a result. It
- * covers the declaration, the text of the functions, and the constants and helper functions that these use. Comments,
+ * covers the declaration, the syntax of the functions, and the constants and helper functions that these use. Comments,
  * layout, types and the code of installed packages do not count, so that a formatter or an update changes nothing.
  *
  * Nodes store fingerprints and compare them across releases: never change how one is computed.
@@ -13,6 +13,7 @@ import type { NativeContract } from '../framework/declaration.ts'
 import { type Closure, type Code, fileOf, freeNamesOf, withClosures } from './closures.ts'
 import { sinceOf } from './schedule.ts'
 import { sourceOf } from './source.ts'
+import { assignedBy, nodesOf, type Path, textOf, treeOf } from './syntax.ts'
 
 /** Each fingerprint is taken once, before a call can fill a cache of its contract. */
 const fingerprints = new WeakMap<NativeContract, string>()
@@ -80,23 +81,44 @@ class Describer {
     if (types.isDate(value)) return `date ${value.getTime()}`
     // An instance of a class, such as a logger, has its state where nobody can compare it.
     if (!isPlain(value)) return 'instance'
-    return list(Object.entries(value).toSorted(([one], [other]) => compare(one, other)))
+    // A function can depend on the order of members. A declaration cannot.
+    const members = Object.entries(value)
+    return list(user ? members : members.toSorted(([one], [other]) => compare(one, other)))
   }
 
   #code(code: Code, user: string | undefined): string {
     const source = sourceOf(code)
     if (source !== undefined) return this.describe(source)
-    const { script, variables } = this.#closureOf(code)
+    const { script, variables, bound } = this.#closureOf(code)
+    if (bound !== undefined) return `bound ${this.describe(bound, user)}`
     if (user !== undefined && script !== user && isOfPackage(fileOf(script))) return 'library'
     const text = Function.prototype.toString.call(code)
-    const plain = tokensOf(text).join(' ')
-    const names = [...new Set(text.match(WORD))].filter(
-      (name) => variables.has(name) && name !== 'this' && !isAssigned(name, plain),
+    const tree = treeOf(text)
+    if (tree === undefined) return JSON.stringify(text)
+    const nodes = [...nodesOf(tree)]
+    const names = new Set(nodes.flatMap((one) => (one.type === 'Identifier' ? one.name : [])))
+    // A variable that the function changes, such as a counter for a test, is no constant.
+    const outer = [...names.difference(new Set(nodes.map(assignedBy)))].filter((name) =>
+      variables.has(name),
     )
-    const used = freeNamesOf(text, names.toSorted(), this.#closureOf).map(
-      (name) => `${name}=${this.describe(usedPartOf(variables.get(name), name, plain), script)}`,
+    const constants = new Set(freeNamesOf(text, outer, this.#closureOf))
+    return textOf(tree, (path) =>
+      constants.has(path[0])
+        ? this.#constant(path, variables.get(path[0]), script)
+        : path.join('.'),
     )
-    return JSON.stringify([plain, used])
+  }
+
+  /** A function that reads only `LIMITS.first` does not depend on the other members, which later versions add. */
+  #constant([name, ...members]: Path, value: unknown, user: string): string {
+    const [member, ...rest] = members
+    const isMember = member !== undefined && isReference(value) && Object.hasOwn(value, member)
+    if (isMember && !isCode(value) && isPlain(value) && !usesThis(Reflect.get(value, member))) {
+      // CommonJS writes the name of a module before each of its exports.
+      const prefix = Object.hasOwn(value, '__esModule') || isNamespace(value) ? '' : `${name}.`
+      return prefix + this.#constant([member, ...rest], Reflect.get(value, member), user)
+    }
+    return `${[name, ...members].join('.')}=(${this.describe(value, user)})`
   }
 }
 
@@ -104,29 +126,10 @@ const isReference = (value: unknown): value is object => Object(value) === value
 const isCode = (value: object): value is Code => typeof value === 'function'
 const isPlain = (value: object): boolean =>
   Object.getPrototypeOf(Object.getPrototypeOf(value) ?? Object.prototype) === null
-
-/** A variable that the function changes, such as a counter for a test, is no constant. `tokens` has a blank between all signs. */
-function isAssigned(name: string, tokens: string): boolean {
-  const word = `(?<![\\w$]|\\. )${RegExp.escape(name)}(?![\\w$])`
-  return new RegExp(
-    `${word} (?:[-+*/%|&?] ){0,2}= [^=>]|${word} ([-+]) \\1 |([-+]) \\2 ${word}`,
-  ).test(tokens)
-}
-
-/** A function that reads only `LIMITS.first` does not depend on the other members, which later versions add. */
-function usedPartOf(value: unknown, name: string, text: string): unknown {
-  if (!isReference(value) || isCode(value) || !isPlain(value)) return value
-  const uses = text.matchAll(
-    new RegExp(`(?<![\\w$])${RegExp.escape(name)}(?![\\w$])(?:\\s*\\.\\s*([\\w$]+))?`, 'g'),
-  )
-  const members = [...new Set(Array.from(uses, ([, member = '']) => member))].toSorted()
-  if (!members.every((member) => Object.hasOwn(value, member))) return value
-  const used = members.map((member): unknown[] => [member, Reflect.get(value, member)])
-  // A method can reach the other members through `this`.
-  return used.some(([, one]) => typeof one === 'function' && /\bthis\b/.test(String(one)))
-    ? value
-    : used
-}
+const isNamespace = (value: object): boolean => Reflect.get(value, Symbol.toStringTag) === 'Module'
+/** A method can reach the other members through `this`. */
+const usesThis = (value: unknown): boolean =>
+  typeof value === 'function' && /\bthis\b/.test(String(value))
 
 /** The folder of all packages of bcos-ts. In a checkout, it is not below `node_modules`. */
 const OWN_PACKAGES = import.meta.url.replace(/precompiled\/(?:src|dist)\/.*/, '')
@@ -136,18 +139,4 @@ function isOfPackage(file: string): boolean {
   return (
     file.startsWith(OWN_PACKAGES) && /^[^/]+\/(?:src|dist)\//.test(file.slice(OWN_PACKAGES.length))
   )
-}
-
-const WORD = /[\p{ID_Continue}$]+/gu
-const TOKEN =
-  /\/\/.*|\/\*[^]*?\*\/|'(?:\\.|[^'\\\n])*'|"(?:\\.|[^"\\\n])*"|`(?:\\[^]|[^`\\])*`|[\p{ID_Continue}$]+|\\.|\S/gu
-
-/** The words and signs of a function, without what a formatter changes: comments, semicolons, last commas, and quotes. */
-function tokensOf(text: string): readonly string[] {
-  const tokens = (text.replaceAll('\r\n', '\n').match(TOKEN) ?? []).filter(
-    (token) => token !== ';' && !/^\/[/*]/.test(token),
-  )
-  return tokens
-    .filter((token, at) => token !== ',' || !/^[)\]}]$/.test(tokens[at + 1] ?? ''))
-    .map((token) => token.replace(/^'(.*)'$/, '"$1"'))
 }

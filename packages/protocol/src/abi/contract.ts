@@ -9,7 +9,7 @@ import {
 } from '@bcos-ts/common/internal'
 import { InvalidAbiError } from '../errors.ts'
 import type { LogEntry } from '../receipt.ts'
-import { decodeAbi, type DecodedAbiValue } from './decode.ts'
+import { decodeAbi, type DecodedAbiValue, decodeOutputs } from './decode.ts'
 import { type AbiValue, encodeAbi } from './encode.ts'
 import { type AbiParameter, canonicalType, isDynamic, parseAbiType } from './type.ts'
 
@@ -43,9 +43,9 @@ export function encodeCall(
   return concatBytes(selectorOf(signatureOf(item), suite), encodeAbi(item.inputs ?? [], values))
 }
 
-/** Reads the output of a call as the function's `outputs`. */
+/** Reads the output of a call as the function's `outputs`. Throws `PROTOCOL_INVALID_ABI` if it was encoded for other types. */
 export function decodeResult(item: AbiItem, output: Uint8Array): DecodedAbiValue[] {
-  return decodeAbi(item.outputs ?? [], output)
+  return decodeOutputs(item.outputs ?? [], output)
 }
 
 /** A log entry read with its ABI: the event's name and its arguments. */

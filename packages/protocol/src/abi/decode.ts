@@ -26,10 +26,23 @@ export function decodeExactly(
   types: readonly (string | AbiParameter)[],
   bytes: Uint8Array,
 ): DecodedAbiValue[] {
-  const data = new AbiData(bytesArgument(bytes, 'data'), true)
+  const data = new AbiData(bytesArgument(bytes, 'data'), 'layout')
   const values = decodeTuple(types.map(parseAbiType), { data, base: 0 })
-  data.demand(data.length <= data.end, 'further bytes follow the values')
+  data.demandLayout(data.length <= data.end, 'further bytes follow the values')
   return values
+}
+
+/**
+ * Decodes the results of a function. Further results leave the declared ones in their places, so they are ignored. A struct
+ * that has grown moves values, so results with a struct must fit exactly.
+ */
+export function decodeOutputs(
+  outputs: readonly AbiParameter[],
+  bytes: Uint8Array,
+): DecodedAbiValue[] {
+  if (outputs.some(({ components }) => components)) return decodeExactly(outputs, bytes)
+  const data = new AbiData(bytesArgument(bytes, 'data'), 'ranges')
+  return decodeTuple(outputs.map(parseAbiType), { data, base: 0 })
 }
 
 const isZero = (bytes: Uint8Array): boolean => bytes.every((byte) => byte === 0)
@@ -43,13 +56,14 @@ const READS_OF_BYTE = 4
 class AbiData {
   readonly bytes: Uint8Array
   readonly length: number
-  readonly isExact: boolean
+  /** The check of the layout includes that of the ranges. */
+  readonly #checks: 'ranges' | 'layout' | undefined
   /** Behind the last value and its padding. */
   end = 0
   #left: number
 
-  constructor(bytes: Uint8Array, isExact = false) {
-    this.isExact = isExact
+  constructor(bytes: Uint8Array, checks?: 'ranges' | 'layout') {
+    this.#checks = checks
     this.bytes = bytes
     this.length = bytes.length
     this.#left = READS_OF_BYTE * (bytes.length + WORD)
@@ -61,9 +75,13 @@ class AbiData {
     return this.bytes.subarray(start, end)
   }
 
-  /** States a condition of exact decoding. */
-  demand(isMet: boolean, fault = 'a value is beyond the range of its type'): void {
-    if (this.isExact && !isMet) throw new InvalidAbiError('data', fault)
+  demandRange(isMet: boolean): void {
+    if (this.#checks !== undefined && !isMet)
+      throw new InvalidAbiError('data', 'a value is beyond the range of its type')
+  }
+
+  demandLayout(isMet: boolean, fault: string): void {
+    if (this.#checks === 'layout' && !isMet) throw new InvalidAbiError('data', fault)
   }
 
   spend(count: number): void {
@@ -89,7 +107,7 @@ function decodeTuple(types: readonly AbiType[], frame: Frame): DecodedAbiValue[]
     at += headBytes(type)
     return decodeValue(type, data, place)
   })
-  data.demand(tail === undefined || base + tail === at, 'the head has another size')
+  data.demandLayout(tail === undefined || base + tail === at, 'the head has another size')
   return values
 }
 
@@ -100,22 +118,22 @@ function decodeValue(type: AbiType, data: AbiData, at: number): DecodedAbiValue 
       const whole = bytesToBigInt(word(data, at))
       const value =
         type.kind === 'uint' ? BigInt.asUintN(type.bits, whole) : BigInt.asIntN(type.bits, whole)
-      data.demand(value === whole || BigInt.asUintN(256, value) === whole)
+      data.demandRange(value === whole || BigInt.asUintN(256, value) === whole)
       return value
     }
     case 'bool': {
       const whole = bytesToBigInt(word(data, at))
-      data.demand(whole <= 1n)
+      data.demandRange(whole <= 1n)
       return whole !== 0n
     }
     case 'address': {
       const whole = word(data, at)
-      data.demand(isZero(whole.subarray(0, 12)))
+      data.demandRange(isZero(whole.subarray(0, 12)))
       return to0x(whole.subarray(12))
     }
     case 'fixedBytes': {
       const whole = word(data, at)
-      data.demand(isZero(whole.subarray(type.length)))
+      data.demandRange(isZero(whole.subarray(type.length)))
       return to0x(whole.subarray(0, type.length))
     }
     case 'bytes':

@@ -4,11 +4,13 @@
  * @module
  */
 import { isBcosError } from '@bcos-ts/common'
+import { InvalidAbiError } from '../errors.ts'
 import type { LogEntry } from '../receipt.ts'
 import { type AbiItem, decodeEventAs, decodeResult } from './contract.ts'
 import { type DecodedAbiValue, decodeExactly } from './decode.ts'
 import { layoutOf } from './event-layout.ts'
 import { namedArguments } from './named-values.ts'
+import type { AbiParameter } from './type.ts'
 import type { NamedAbiValue } from './value-types.ts'
 
 /** A log as one declaration reads it. */
@@ -19,7 +21,7 @@ export interface LogReading {
 
 /**
  * Reads a log with each layout that fits it exactly. Several readings mean that values could be swapped. Of declarations
- * with one layout, the last gives the names.
+ * with one layout, the last gives the names, unless it has moved one.
  */
 export function readLog(
   forms: readonly AbiItem[],
@@ -30,7 +32,9 @@ export function readLog(
     const event = ifFitting(() => decodeEventAs(item, log, decodeExactly))
     if (event === undefined) continue
     const values = event.values.map(({ value }) => value)
-    readings.set(layoutOf(item), { item, args: namedArguments(item.inputs ?? [], values) })
+    const layout = layoutOf(item)
+    const key = movesName(readings.get(layout)?.item.inputs, item.inputs) ? `${layout}+` : layout
+    readings.set(key, { item, args: namedArguments(item.inputs ?? [], values) })
   }
   return [...readings.values()]
 }
@@ -41,8 +45,25 @@ export function readOutput(
   output: Uint8Array,
 ): { readonly item: AbiItem; readonly values: readonly DecodedAbiValue[] } {
   const fits = ({ outputs = [] }: AbiItem) => ifFitting(() => decodeExactly(outputs, output))
-  const item = (forms.length > 1 ? forms.findLast(fits) : undefined) ?? forms.at(-1)!
+  const fitting = forms.length > 1 ? forms.filter(fits) : []
+  const item = fitting.at(-1) ?? forms.at(-1)!
+  if (fitting.some(({ outputs }) => movesName(outputs, item.outputs))) {
+    const reason = 'it fits two versions that order their names differently; use the ABI of one'
+    throw new InvalidAbiError('data', reason)
+  }
   return { item, values: decodeResult(item, output) }
+}
+
+/** Whether a name has another place in the other list, so that the lists would give it different values. */
+function movesName(
+  one: readonly AbiParameter[] = [],
+  other: readonly AbiParameter[] = [],
+): boolean {
+  return one.some(({ name, components }, at) =>
+    name && name !== other[at]?.name && other.some((later) => later.name === name)
+      ? true
+      : movesName(components, other[at]?.components),
+  )
 }
 
 function ifFitting<T>(decode: () => T): T | undefined {

@@ -199,6 +199,6 @@ async function hasReturned(
   const args = { from: `0x${ZERO_ADDRESS}`, to: `0x${here.account.address}` }
   const credits = await (
     await tokenAt(here, address)
-  ).pastEvents('Transfer', { from: sent.block, args })
+  ).pastEvents('Transfer(address,address,uint256)', { from: sent.block, args })
   return credits.some((credit) => credit.args['value'] === amount) && hasFailed()
 }

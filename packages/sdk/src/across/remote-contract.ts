@@ -143,7 +143,7 @@ export class RemoteContract {
     const { name, client } = this.#init.source
     let answer: { readonly status: bigint; readonly result: string } | undefined
     const subscription = this.#sender.events(
-      'Returned',
+      'Returned(uint256,uint256,bytes)',
       ({ args }) => {
         answer = args
         subscription.stop()

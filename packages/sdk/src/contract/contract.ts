@@ -43,11 +43,12 @@ import type {
   ResumableEvent,
 } from './event-types.ts'
 import { functionCalledBy } from './find-item.ts'
-import { type NativeDefinition, nativePlaceOf } from './native.ts'
-import { assertBlockNumber, readAtBlock } from './read-at-block.ts'
+import { areDated, formsAt, type NativeDefinition, nativePlaceOf } from './native.ts'
+import { blockNumberOf, readAtBlock } from './read-at-block.ts'
 import type { DeployOptions } from './registration.ts'
 import { type ContractResult, type Results, resultsOf, withResults } from './results.ts'
 import type { UndecodedLogError } from './undecoded-log.ts'
+import { isUpgradeable } from './upgradeable.ts'
 
 /** What a contract needs besides its address. `account` signs its transactions and is the caller of its calls. */
 export interface ContractInit<TAbi extends LooseAbi = Abi> {
@@ -77,6 +78,7 @@ export class Contract<const TAbi extends LooseAbi = Abi> {
   /** Without an account both are tried, because the methods that decode cannot wait for the node. */
   readonly #suites: readonly CryptoSuite[]
   #decoder: EventDecoder | undefined
+  #isUpgradeable: boolean | undefined
   /** Only `at` sets it, on a contract that it does not hand out. */
   #block: number | undefined
 
@@ -137,7 +139,7 @@ export class Contract<const TAbi extends LooseAbi = Abi> {
     return client.sign(account, (await prepareDeployment(...deployment)).transaction)
   }
 
-  /** A native contract of `defineContract`, with the types of its definition. Pass all its versions to read the events of each. */
+  /** A native contract of `defineContract`, with the types of its definition. Pass all its versions: each block is read with its own. */
   static native<const TDefinition extends NativeDefinition>(
     contract: TDefinition | readonly TDefinition[],
     init: Omit<ReadingContractInit, 'abi'>,
@@ -152,10 +154,9 @@ export class Contract<const TAbi extends LooseAbi = Abi> {
   }
 
   /** Reads the state after an earlier block. Its methods throw `SDK_NO_HISTORY` if the node lacks that state. */
-  at({ block }: { readonly block: number }): Pick<Contract<TAbi>, 'read' | 'call'> {
-    assertBlockNumber(block)
+  at({ block }: { readonly block: number | bigint }): Pick<Contract<TAbi>, 'read' | 'call'> {
     const past = new Contract(this.address, this.#init)
-    past.#block = block
+    past.#block = blockNumberOf(block)
     return { read: past.read.bind(past), call: past.call.bind(past) }
   }
 
@@ -306,7 +307,14 @@ export class Contract<const TAbi extends LooseAbi = Abi> {
   #source(): EventSource {
     const { client, abi } = this.#init
     this.#decoder ??= new EventDecoder(abi, this.#suites)
-    return { client, address: this.address, decoder: this.#decoder, suites: this.#suites }
+    return {
+      client,
+      address: this.address,
+      decoder: this.#decoder,
+      suites: this.#suites,
+      isUpgradeable: async () =>
+        (this.#isUpgradeable ??= await isUpgradeable(client, this.address)),
+    }
   }
 
   #prepare(name: string, args: unknown) {
@@ -319,10 +327,12 @@ export class Contract<const TAbi extends LooseAbi = Abi> {
   /** A malformed ABI throws here, before anything is sent. */
   #receiptDecoder(forms: readonly AbiItem[]): (receipt: TransactionReceipt) => ContractResult {
     const { decoder, address } = this.#source()
-    return (receipt) =>
-      withResults({ receipt, ...decoder.readAll(receipt.logs, address, true) }, () =>
-        resultsOf(forms, receipt.output, address),
+    return (receipt) => {
+      const { logs, output, blockNumber } = receipt
+      return withResults({ receipt, ...decoder.readAll(logs, address, true, blockNumber) }, () =>
+        resultsOf(formsAt(forms, blockNumber), output, address),
       )
+    }
   }
 
   async #call(name: string, args: unknown): Promise<Results> {
@@ -331,10 +341,18 @@ export class Contract<const TAbi extends LooseAbi = Abi> {
     const { forms, dataFor } = prepareCall(abi, name, args)
     const data = dataFor(account?.suite ?? (await client.suite()))
     const [from, to, block] = [account?.address ?? ZERO_ADDRESS, this.address, this.#block]
-    const output = await (block === undefined
-      ? client.read(from, to, data, abi)
-      : readAtBlock(client, { from, to, data, block }, abi))
-    return resultsOf(forms, output, to)
+    if (block !== undefined) {
+      const output = await readAtBlock(client, { from, to, data, block }, abi)
+      return resultsOf(formsAt(forms, block), output, to)
+    }
+    const formsNow = async () =>
+      areDated(forms) ? formsAt(forms, await client.getBlockNumber()) : forms
+    // The answer to a call does not name its block, so a call is repeated if a version has begun meanwhile.
+    for (;;) {
+      const before = await formsNow()
+      const output = await client.read(from, to, data, abi)
+      if (before[0] === (await formsNow())[0]) return resultsOf(before, output, to)
+    }
   }
 
   #withSuite<T>(decode: (suite: CryptoSuite) => T | undefined): T | undefined {

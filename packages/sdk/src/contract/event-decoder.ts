@@ -14,6 +14,7 @@ import {
 } from '@bcos-ts/protocol/internal/abi'
 import type { ReceiptLog } from '../receipt.ts'
 import type { ContractEvent } from './event-types.ts'
+import { formsAt } from './native.ts'
 import { UndecodedLogError } from './undecoded-log.ts'
 
 export class EventDecoder {
@@ -24,22 +25,28 @@ export class EventDecoder {
     this.events = itemsOf(abi).filter(({ type }) => type === 'event')
     for (const item of this.events) {
       if (item.anonymous === true) continue
-      for (const topic of hashesOf(utf8(signatureOf(item)), suites))
+      for (const topic of topicsOf([signatureOf(item)], suites))
         this.#byTopic.set(topic, [...(this.#byTopic.get(topic) ?? []), item])
     }
   }
 
   read<TLog extends ReceiptLog>(
     log: TLog,
+    block: number | undefined,
     position?: string,
   ): LogReading | UndecodedLogError<TLog> {
     const topic = log.topics[0] ? to0x(log.topics[0]) : 'none'
     const forms = this.#byTopic.get(topic)
     if (forms === undefined) return new UndecodedLogError(log, 'unknown', topic, position)
-    const [reading, other] = readLog(forms, log)
+    const [reading, other] = readLog(formsAt(forms, block), log)
     if (reading !== undefined && other === undefined) return reading
     const fault = other === undefined ? 'misfit' : 'ambiguous'
     return new UndecodedLogError(log, fault, signatureOf(forms[0]!), position)
+  }
+
+  isAnonymous(log: ReceiptLog): boolean {
+    const forms = this.events.filter(({ anonymous }) => anonymous === true)
+    return log.topics.length === 0 || readLog(forms, log).length > 0
   }
 
   /**
@@ -50,13 +57,14 @@ export class EventDecoder {
     logs: readonly ReceiptLog[],
     own: Address,
     isCareful: boolean,
+    block?: number,
   ): { readonly events: ContractEvent[]; readonly undecoded: UndecodedLogError[] } {
     const events: ContractEvent[] = []
     const undecoded: UndecodedLogError[] = []
     for (const log of logs) {
       // Programs in JavaScript may pass logs without an address.
       const isOwn = bareHex(log.address ?? own) === own
-      const found = this.read(log)
+      const found = this.read(log, block)
       if (found instanceof UndecodedLogError) {
         if (isOwn) undecoded.push(found)
       } else if (isOwn) events.push(eventOf(found))
@@ -74,3 +82,6 @@ export const eventOf = ({ item, args }: LogReading): ContractEvent => ({
 
 export const hashesOf = (bytes: Uint8Array, suites: readonly CryptoSuite[]): string[] =>
   suites.map((suite) => to0x(suite.hash(bytes)))
+
+export const topicsOf = (signatures: readonly string[], suites: readonly CryptoSuite[]): string[] =>
+  signatures.flatMap((one) => hashesOf(utf8(one), suites))

@@ -3,14 +3,14 @@
  * version of the contract that indexes other values.
  * @module
  */
-import { concatBytes, fromHex, toHex, utf8 } from '@bcos-ts/common'
+import { concatBytes, fromHex, toHex } from '@bcos-ts/common'
 import { type AbiItem, decodeAbi, signatureOf } from '@bcos-ts/protocol/abi'
 import { type CryptoSuite, InvalidAbiError } from '@bcos-ts/protocol/internal'
 import type { AbiArgument, LogReading } from '@bcos-ts/protocol/internal/abi'
 import { UnknownFunctionError } from '../errors.ts'
 import type { ReceiptLog } from '../receipt.ts'
 import { checkedArguments } from './encode-input.ts'
-import { hashesOf } from './event-decoder.ts'
+import { hashesOf, topicsOf } from './event-decoder.ts'
 import { isCalled, signaturesOf } from './find-item.ts'
 
 const ALL = '*'
@@ -27,6 +27,8 @@ interface Condition {
 export class EventSelection {
   /** The first topics of the chosen events. Empty for all logs. */
   readonly topics: readonly string[]
+  /** A name also stands for the forms of its event that the ABI lacks. A signature stands for one form. */
+  readonly hasName: boolean
   /** A wanted log contains one of these words, whichever values its contract has indexed. */
   readonly words: readonly string[] | undefined
   readonly #conditions: ReadonlyMap<AbiItem, readonly Condition[]>
@@ -43,7 +45,8 @@ export class EventSelection {
     const isAll = names.includes(ALL)
     const named = names.flatMap((name) => (name === ALL ? [] : eventsNamed(events, name)))
     const forms = isAll ? events.filter(({ anonymous }) => anonymous !== true) : named
-    this.topics = isAll ? [] : signaturesOf(forms).flatMap((one) => hashesOf(utf8(one), suites))
+    this.topics = isAll ? [] : topicsOf(signaturesOf(forms), suites)
+    this.hasName = !isAll && names.some((name) => !name.includes('('))
     const wanted = Object.entries<AbiArgument | null | undefined>({ ...args })
     const conditionsOf = (event: AbiItem): Condition[] =>
       wanted.flatMap(([name, value]) =>
@@ -104,7 +107,8 @@ function conditionOf(
   )
   return {
     name,
-    values: new Set(values),
+    // An event has only the hash of an indexed text, so programs pass that hash too.
+    values: new Set<unknown>(!isWord && input.indexed === true ? [...values, ...given] : values),
     words: isWord ? encoded.map((one) => toHex(one)) : undefined,
   }
 }

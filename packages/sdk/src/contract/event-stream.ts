@@ -2,6 +2,7 @@
  * Delivers the events of a contract, from a subscription or from a search of existing blocks.
  * @module
  */
+import { to0x } from '@bcos-ts/common'
 import type { Address, CryptoSuite } from '@bcos-ts/protocol'
 import type { Abi } from '@bcos-ts/protocol/internal/abi'
 import { EventCode } from '@bcos-ts/protocol/internal/channel'
@@ -20,6 +21,7 @@ import type {
   ResumableEvent,
 } from './event-types.ts'
 import { UndecodedLogError } from './undecoded-log.ts'
+import { proxyTopicsOf } from './upgradeable.ts'
 
 /** The contract whose events are read. */
 export interface EventSource {
@@ -27,10 +29,11 @@ export interface EventSource {
   readonly address: Address
   readonly decoder: EventDecoder
   readonly suites: readonly CryptoSuite[]
+  readonly isUpgradeable: () => Promise<boolean>
 }
 
 export function watchContract(
-  { client, address, decoder, suites }: EventSource,
+  { client, address, decoder, suites, isUpgradeable }: EventSource,
   choice: string | readonly string[],
   listener: (event: ResumableEvent) => void | Promise<void>,
   options: ContractEventsOptions & EventArgumentsOption<Abi, string>,
@@ -42,17 +45,24 @@ export function watchContract(
     addresses: [address],
     topics: selection.topics.length + rest.length === 0 ? [] : [firstTopic(selection), ...rest],
     words: selection.words,
+    ...(selection.hasName && { needsAllEvents: isUpgradeable }),
     ...(from !== undefined && { from }),
     ...(to !== undefined && { to }),
     after,
   }
+  const mayBeChosen = ({ log, details }: UndecodedLogError<EventLog>): boolean => {
+    const topic = to0x(log.topics[0] ?? new Uint8Array())
+    if (selection.topics.length === 0 || selection.topics.includes(topic)) return true
+    if (details.reason !== 'unknown' || decoder.isAnonymous(log)) return false
+    return !proxyTopicsOf(suites).includes(topic)
+  }
   let lastError: Error | undefined
   const take = async (log: EventLog): Promise<void> => {
     const position = positionOf(log)
-    const found = decoder.read(log, position)
+    const found = decoder.read(log, log.blockNumber, position)
     if (!(found instanceof UndecodedLogError)) {
       if (selection.accepts(found)) await listener({ ...eventOf(found), log, position })
-    } else if (selection.mayAccept(log)) {
+    } else if (mayBeChosen(found) && selection.mayAccept(log)) {
       if (onUndecoded === undefined) throw (lastError = found)
       await onUndecoded(found)
     }

@@ -1,5 +1,6 @@
 import { InvalidArgumentError } from '@bcos-ts/common/internal'
 import type { Address } from '@bcos-ts/protocol'
+import type { AbiItem } from '@bcos-ts/protocol/abi'
 import type { AnyAbi } from '@bcos-ts/protocol/internal/abi'
 
 /** What a client needs of a result of `defineContract` in `@bcos-ts/precompiled`. */
@@ -8,6 +9,9 @@ export interface NativeDefinition {
   readonly abi: AnyAbi
   readonly since?: number
 }
+
+/** A declaration of a native contract holds from block `since` up to the block before `until`. */
+type Dated = AbiItem & { readonly since?: number; readonly until?: number }
 
 /** The address of a native contract, and the ABI of all its versions, in which later ones come last. */
 export function nativePlaceOf(given: NativeDefinition | readonly NativeDefinition[]): {
@@ -23,6 +27,21 @@ export function nativePlaceOf(given: NativeDefinition | readonly NativeDefinitio
     )
   return {
     address: address.toString(16).padStart(40, '0'),
-    abi: versions.flatMap(({ abi }) => abi),
+    abi: versions.flatMap(({ abi, since = 0 }, at) =>
+      abi.map((item) => ({ ...item, since, until: versions[at + 1]?.since ?? Infinity })),
+    ),
   }
+}
+
+/** Whether the versions of a native contract declare different results for a function. */
+export const areDated = (forms: readonly Dated[]): boolean =>
+  forms.length > 1 &&
+  forms[0]?.since !== undefined &&
+  new Set(forms.map(({ outputs }) => JSON.stringify(outputs))).size > 1
+
+/** The declarations of the version that runs in a block; all of them if that is unknown. */
+export function formsAt(forms: readonly Dated[], block: number | undefined): readonly AbiItem[] {
+  if (block === undefined || forms.length < 2) return forms
+  const found = forms.filter(({ since = 0, until = Infinity }) => since <= block && block < until)
+  return found.length > 0 ? found : forms
 }

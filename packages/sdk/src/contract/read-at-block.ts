@@ -22,9 +22,10 @@ class NoHistoryError extends SdkError<'SDK_NO_HISTORY', { readonly blockNumber: 
   }
 }
 
-export function assertBlockNumber(block: number): void {
-  if (!Number.isSafeInteger(block) || block < 0)
-    throw new InvalidArgumentError('block', 'must be a whole number from 0 on')
+export function blockNumberOf(given: number | bigint): number {
+  const block = typeof given === 'bigint' ? Number(given) : given
+  if (Number.isSafeInteger(block) && block >= 0) return block
+  throw new InvalidArgumentError('block', 'must be a whole number from 0 on')
 }
 
 interface CallAtBlock {

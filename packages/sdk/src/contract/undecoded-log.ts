@@ -15,7 +15,7 @@ export class UndecodedLogError<TLog extends ReceiptLog = ReceiptLog> extends Sdk
 
   constructor(log: TLog, reason: Fault, event: string, position?: string) {
     const text = {
-      unknown: `has the first topic ${event}, which is of no event of the ABI. ${REMEDY}`,
+      unknown: `has the first topic ${event}, which is of no event of the ABI, and may be a changed one. ${REMEDY}, choose your events by their signatures`,
       misfit: `does not fit ${event} of the ABI in its topics or data. ${REMEDY}`,
       ambiguous: `fits several forms of ${event}, so its values could be swapped. Read the blocks of each version with the ABI of that version`,
     }[reason]

@@ -5,6 +5,7 @@
  */
 import { isBcosError } from '@bcos-ts/common'
 import { TX_GAS_LIMIT_DEFAULT } from '@bcos-ts/protocol/internal'
+import { firstInstruction } from '@bcos-ts/protocol/internal/abi'
 import { SUCCESSORS_ADDRESS } from '@bcos-ts/protocol/internal/contracts'
 import { HIDDEN_ASSET_ADDRESS } from '@bcos-ts/protocol/internal/hidden'
 import type { Client } from '../client/client.ts'
@@ -63,23 +64,10 @@ export async function findUndoneWrites(
   return isDirect && !hasCreate(await client.getCode(contract)) ? 'unknown' : 'possible'
 }
 
-const Op = { jumpdest: 0x5b, push1: 0x60, push32: 0x7f, create: 0xf0, create2: 0xf5 } as const
-/** STOP, JUMP, RETURN, REVERT, INVALID and SELFDESTRUCT: only a JUMPDEST can be reached behind them. */
-const ENDS: ReadonlySet<number> = new Set([0x00, 0x56, 0xf3, 0xfd, 0xfe, 0xff])
+const [CREATE, CREATE2] = [0xf0, 0xf5]
 
-/** Whether code has a CREATE among its instructions. Constants and the metadata of Solidity do not count. */
-function hasCreate(code: Uint8Array): boolean {
-  const metadataAt = code.length - 2 - (256 * (code.at(-2) ?? 0) + (code.at(-1) ?? 0))
-  const hasMetadata = (code[metadataAt] ?? 0) >> 4 === 0xa && ENDS.has(code[metadataAt - 1] ?? 1)
-  let isReachable = true
-  for (let at = 0; at < (hasMetadata ? metadataAt : code.length); at++) {
-    const op = code[at]!
-    if (isReachable && (op === Op.create || op === Op.create2)) return true
-    if (op >= Op.push1 && op <= Op.push32) at += op - Op.push1 + 1
-    else if (op === Op.jumpdest || ENDS.has(op)) isReachable = op === Op.jumpdest
-  }
-  return false
-}
+const hasCreate = (code: Uint8Array): boolean =>
+  firstInstruction(code, [CREATE, CREATE2]) !== undefined
 
 async function hasRefusalOf2x(client: Client, call: TracedCall): Promise<boolean> {
   const refused = refusedCreations(call)

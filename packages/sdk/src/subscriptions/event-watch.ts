@@ -47,9 +47,9 @@ const NO_INDEX: ReadonlySet<number> = new Set([-32_601, -100_010])
  * The position of the last reported log is kept, so that a search can start again with the last block.
  */
 export class EventWatch implements Subscription {
-  readonly #parts: EventWatchParts
+  #parts: EventWatchParts
   readonly #end: SubscriptionEnd
-  readonly #pattern: LogPattern | undefined
+  #pattern: LogPattern | undefined
   readonly #isOneByOne: boolean
   /** The listener has accepted all logs up to here. */
   #place: EventPosition = before(0)
@@ -96,10 +96,10 @@ export class EventWatch implements Subscription {
   async #start(): Promise<void> {
     const { logs, queries, reads } = this.#parts
     try {
-      if (logs.after === undefined) {
-        const { from } = logs
+      const { from, after, needsAllEvents } = logs
+      if (after === undefined)
         this.#place = typeof from === 'number' ? before(from) : await placeNow(reads, from)
-      }
+      if (needsAllEvents !== undefined && (await needsAllEvents())) this.#wantAllEvents()
     } catch (error) {
       this.#retry(error, () => this.#start())
       return
@@ -115,6 +115,13 @@ export class EventWatch implements Subscription {
     const { push } = queries.transport
     if (push === undefined) this.#scan()
     else await this.#search(push)
+  }
+
+  #wantAllEvents(): void {
+    const { topics = [] } = this.#parts.logs
+    const logs = { ...this.#parts.logs, topics: topics.length > 1 ? topics.with(0, null) : [] }
+    this.#parts = { ...this.#parts, logs }
+    this.#pattern = patternOf(logs)
   }
 
   /** Waits for a node that is behind the last log. Ends the subscription if the block of that log is abandoned. */

@@ -16,6 +16,8 @@ import type { SharedReads } from './shared-reads.ts'
 export interface SearchedLogs extends WatchedLogs {
   /** The listener needs only logs that have one of these words, as 64 digits, in a topic or in their data. */
   readonly words?: readonly string[] | undefined
+  /** It is asked before the search. If it answers true, any first topic is wanted. */
+  readonly needsAllEvents?: () => Promise<boolean>
 }
 
 export interface SearchedBlock {

@@ -1,7 +1,7 @@
 import { isBcosError } from '@bcos-ts/common'
 import { pushedRefusal } from '../client/refusal.ts'
 import type { PushTransport, Transport } from '../transport.ts'
-import { AnswerVerifier, type AnswerVerifierInit } from './answer-verifier.ts'
+import type { AnswerVerifier, AnswerVerifierInit } from './answer-verifier.ts'
 import { noteHeldBack } from './held-back.ts'
 
 /** Methods that return `null` for a transaction that is not in a block yet. */
@@ -10,13 +10,21 @@ const OF_A_TRANSACTION = /^getTransaction(?:Receipt)?(?:ByHash)?(?:WithProof)?$/
 /** The same connection with verified answers about one group. */
 export function verifiedTransport(init: AnswerVerifierInit): Transport {
   const { transport } = init
-  const verifier = new AnswerVerifier(init)
+  let verifier: AnswerVerifier | undefined
+  // The verifier is loaded on demand, so a page that trusts its node does not download it.
+  const ask: Transport['request'] = async (method, params) => {
+    if (verifier === undefined) {
+      const loaded = await import('./answer-verifier.ts')
+      verifier ??= new loaded.AnswerVerifier(init)
+    }
+    return verifier.request(method, params)
+  }
   const verified: Transport = {
     request: async (method, params) => {
-      if (!OF_A_TRANSACTION.test(method)) return verifier.request(method, params)
+      if (!OF_A_TRANSACTION.test(method)) return ask(method, params)
       let reason: Error | undefined
       try {
-        return await verifier.request(method, params)
+        return await ask(method, params)
       } catch (error) {
         const cause = isBcosError(error, 'SDK_UNVERIFIED') ? error.cause : undefined
         if (!isBcosError(cause, 'LIGHT_NOT_FINAL')) throw error
