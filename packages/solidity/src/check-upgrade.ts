@@ -68,7 +68,9 @@ function isMember(value: unknown): boolean {
 }
 
 function isType(value: unknown): boolean {
-  const { kind, members = [], values = [], item } = recordOf(value)
-  const hasParts = Array.isArray(values) && Array.isArray(members) && members.every(isMember)
+  const { kind, members = [], values = [], uses = [], item } = recordOf(value)
+  const hasParts =
+    Array.isArray(values) &&
+    [members, uses].every((list) => Array.isArray(list) && list.every(isMember))
   return typeof kind === 'string' && hasParts && (item === undefined || isType(item))
 }

@@ -31,6 +31,21 @@ describe('a new version', () => {
     ['other names of types', 'address payable a; uint b;', 'type T is uint; Old a; T b;'],
     ['a larger namespace', namespace('a', 'uint a;'), namespace('a', 'uint a; uint b;')],
     ['a struct that contains itself', 'struct S { S[] all; } S s;', 'struct T { T[] all; } T s;'],
+    [
+      'another value of a key',
+      'enum K { A } mapping(K => uint) m;',
+      'enum L { A, B } mapping(L => uint) m;',
+    ],
+    [
+      'a larger struct that contains itself in a mapping',
+      'struct S { mapping(uint => S) m; } S s;',
+      'struct S { mapping(uint => S) m; uint z; } S s;',
+    ],
+    [
+      'other names in an external function',
+      'enum K { A } function(K, Old) external f;',
+      'enum L { A, B } function(L, address) external f;',
+    ],
   ])('may have %s', async (_, old, next) => {
     expect(await conflictsOf(old, next)).toEqual([])
   })
@@ -71,8 +86,51 @@ describe('a new version', () => {
       namespace('b', 'uint a;'),
       'S has moved from erc7201:a to erc7201:b',
     ],
+    [
+      'type P is uint8; mapping(P => uint) m;',
+      'type P is int8; mapping(P => uint) m;',
+      'm has changed from mapping(uint8) to mapping(int8)',
+    ],
+    [
+      'type P is uint8; function(P) external f;',
+      'type P is int8; function(P) external f;',
+      'f has changed from function(uint8) to function(int8)',
+    ],
+    ['function() f;', 'function() f;', 'f is an internal function, which points into the old code'],
+    [
+      'struct S { S[] all; } S s;',
+      'struct S { S[] all; uint z; } S s;',
+      's.all[] has new members, which move what is stored behind it',
+    ],
+    [
+      `${SMALL} struct T { T[] all; S s; } T t;`,
+      `${LARGE} struct T { T[] all; S s; } T t;`,
+      't.all[] has new members, which move what is stored behind it',
+    ],
   ])('may not change %j into %j', async (old, next, conflict) => {
     expect(await conflictsOf(old, next)).toEqual([conflict])
+  })
+
+  it.each([
+    ['mapping(K => uint) m;', 'm(key)'],
+    ['mapping(uint => mapping(K => uint)) m;', 'm[](key)'],
+    ['struct S { mapping(K => uint)[] m; } S s;', 's.m[](key)'],
+    ['function(uint, K) external f;', 'f(parameter 2)'],
+    ['function() external returns (K[] memory) f;', 'f(result 1)[]'],
+  ])('may not reorder the enum of %j', async (code, path) => {
+    expect(await conflictsOf(`enum K { A, B } ${code}`, `enum K { B, A } ${code}`)).toEqual([
+      `the value A of ${path} has lost its number`,
+    ])
+  })
+
+  it('has the size of its enums checked before Solidity 0.8', async () => {
+    const [old, next] = [256, 257].map((length) => {
+      const values = Array.from({ length }, (_, index) => `V${index}`)
+      return `enum E { ${values.join()} } E[] all; function(uint) external f;`
+    })
+    expect(await conflictsOf(old!, next!, '^0.6.0')).toEqual([
+      'all[] has changed from enum to enum of two bytes',
+    ])
   })
 
   it('is checked with Solidity 0.6 too', async () => {

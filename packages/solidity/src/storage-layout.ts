@@ -14,6 +14,8 @@ export interface StoredType {
   readonly values?: readonly string[]
   /** Of an array or a mapping. */
   readonly item?: StoredType
+  /** The key of a mapping if it is an enum, or the parameters and results of an external function. */
+  readonly uses?: readonly StoredMember[]
 }
 
 export interface StoredMember {
@@ -32,6 +34,11 @@ export type Slots = readonly {
   readonly slot: string
   readonly offset: number
 }[]
+
+/** The kind of a pointer into the contract's own code. */
+export const INTERNAL_FUNCTION = 'internal function'
+/** With a number from 1, the kind of a struct within itself. The number counts the structs around it from outside. */
+export const ENCLOSING_STRUCT = 'enclosing struct '
 
 const NAMESPACE = /@custom:storage-location\s+(\S+)/
 
@@ -79,17 +86,42 @@ function typeOf(node: SyntaxNode = {}, declared: Declarations, outer: Outer): St
     case 'ContractDefinition':
       return { kind: 'address' }
     case 'EnumDefinition':
-      return { kind: 'enum', values: (node.members ?? []).map(({ name = '' }) => name) }
+      return enumOf(node)
     case 'StructDefinition': {
-      if (outer.includes(node)) return { kind: `enclosing struct ${outer.indexOf(node) + 1}` }
+      if (outer.includes(node)) return { kind: `${ENCLOSING_STRUCT}${outer.indexOf(node) + 1}` }
       const members = (node.members ?? []).map((one) => memberOf(one, declared, [...outer, node]))
       return { kind: 'struct', members }
     }
-    case 'Mapping':
-      return { kind: `mapping(${inner(node.keyType).kind})`, item: inner(node.valueType) }
+    case 'Mapping': {
+      const key = inner(node.keyType)
+      const uses = key.values && { uses: [{ name: 'key', type: key }] }
+      return { kind: `mapping(${key.kind})`, item: inner(node.valueType), ...uses }
+    }
+    case 'FunctionTypeName':
+      return node.visibility === 'external' ? functionOf(node, inner) : { kind: INTERNAL_FUNCTION }
     case 'ArrayTypeName':
       return { kind: `array${lengthOf(node)}`, item: inner(node.baseType) }
     default:
       return { kind: textOf(node).replace(/^address payable$/, 'address') }
   }
+}
+
+function enumOf({ members = [] }: SyntaxNode): StoredType {
+  const values = members.map(({ name = '' }) => name)
+  // Only compilers before 0.8 allow so many values.
+  return { kind: values.length > 256 ? 'enum of two bytes' : 'enum', values }
+}
+
+function functionOf(
+  { parameterTypes, returnParameterTypes }: SyntaxNode,
+  inner: (type: SyntaxNode | undefined) => StoredType,
+): StoredType {
+  const listOf = (role: string, list: SyntaxNode['parameterTypes']): readonly StoredMember[] =>
+    (list?.parameters ?? []).map(({ typeName }, index) => ({
+      name: `${role} ${index + 1}`,
+      type: inner(typeName),
+    }))
+  const lists = [listOf('parameter', parameterTypes), listOf('result', returnParameterTypes)]
+  const [taken, given] = lists.map((list) => list.map(({ type }) => type.kind).join(','))
+  return { kind: `function(${taken})${given ? ` returns (${given})` : ''}`, uses: lists.flat() }
 }

@@ -52,6 +52,10 @@ export interface SyntaxNode {
   readonly members?: readonly SyntaxNode[]
   readonly parameters?: SyntaxNode
   readonly returnParameters?: SyntaxNode
+  /** These three are of a function type. */
+  readonly parameterTypes?: { readonly parameters: readonly SyntaxNode[] }
+  readonly returnParameterTypes?: { readonly parameters: readonly SyntaxNode[] }
+  readonly visibility?: string
 }
 
 export type Declarations = ReadonlyMap<number | undefined, SyntaxNode>
