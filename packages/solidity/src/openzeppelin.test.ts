@@ -1,7 +1,7 @@
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
 import { createRequire } from 'node:module'
 import { tmpdir } from 'node:os'
-import { join } from 'node:path'
+import { dirname, join } from 'node:path'
 import { afterAll, expect, it } from 'vitest'
 import { compileContract } from './compile.ts'
 import { OPENZEPPELIN } from './compilers.ts'
@@ -42,6 +42,26 @@ it(
     expect(() => compileContract(newer)).toThrow('needs a group with the extension ethereum')
   },
 )
+
+it('advises the included release when a newer installed one has replaced it', async () => {
+  const project = mkdtempSync(join(folder, 'project-'))
+  const manifest = createRequire(import.meta.url).resolve('@openzeppelin/contracts/package.json')
+  const scope = join(project, 'node_modules', '@openzeppelin')
+  mkdirSync(scope, { recursive: true })
+  symlinkSync(dirname(manifest), join(scope, 'contracts'), 'junction')
+  const file = join(project, 'Main.sol')
+  const requestWith = (path: string, body = '') => {
+    writeFileSync(file, `import "@openzeppelin/contracts/${path}.sol"; contract Main { ${body} }`)
+    return sourcesOfFile(file, project)
+  }
+  const token = await requestWith('token/ERC721/ERC721')
+  expect(() => compileContract(token)).toThrow(
+    /replaces the included release 5\.4\.0.*npm install @openzeppelin\/contracts@5\.4\.0.*npm uninstall/,
+  )
+  const body = 'function f() public { assembly { mcopy(0, 32, 32) } }'
+  const own = await requestWith('token/ERC20/ERC20', body)
+  expect(() => compileContract(own)).toThrow('This source needs a group with the extension')
+})
 
 it('names the cause when the release does not fit, and never mixes it with another', async () => {
   const older = await requestFor(['access/Ownable'], false, '^0.6.10')
