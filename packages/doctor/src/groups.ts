@@ -113,7 +113,7 @@ async function checkGroup(
     checkRole(name('Role'), members, running.nodeId),
     checkQuorum(name('Sealers'), { members, consensusType, forwarded, nameOf }, running),
     await checkHeight(name('Height'), groupId, ask),
-    ...(await checkContractVersions(groupId, running, nameOf)),
+    ...(await checkContractVersions(groupId, running, nameOf, members.sealers)),
     await checkClock(name('Clock'), { groupId, ask }, clock),
     (await checkStall(name('Progress'), groupId, running)) ??
       (await checkConsensus(

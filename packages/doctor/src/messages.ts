@@ -123,10 +123,14 @@ const TEXTS = {
   contractExtra: 'this node lacks a version of {contract} from block {block}, which is on {names}',
   contractOtherCode:
     'the version of {contract} from block {block} has other code on {names} than on this node',
+  contractOtherSince:
+    'the same version of {contract} begins at block {block} on this node, but at block {otherBlock} on {names}',
   contractsComingRemedy:
     'Give all nodes the same module of parts, and restart them, before block {block}; the height is {height}. If that comes too soon, give the version a later "since" on all nodes.',
   contractsPastRemedy:
     'That block has passed. Give the nodes that differ from most sealers the module of those sealers, and restart them. Otherwise they stop at the first block with another result.',
+  contractsSplitRemedy:
+    'That block has passed, and there is no majority to follow: at most {count} of {total} sealers have reported the same versions. Agree with the other members on one module of parts, give it to all nodes, and restart them. Otherwise the group stops at the first block with different results.',
   contractsUnreported:
     'a version begins at block {block}, and it is not known whether these nodes have it: {names}',
   contractsUnreportedRemedy:

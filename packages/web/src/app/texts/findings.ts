@@ -110,10 +110,14 @@ export const FINDINGS_ZH: Readonly<Record<string, string>> = {
   contractExtra: '本节点缺少 {contract} 从区块 {block} 起生效的版本，而以下节点有：{names}',
   contractOtherCode:
     '{contract} 从区块 {block} 起生效的版本，在以下节点上的代码与本节点不同：{names}',
+  contractOtherSince:
+    '{contract} 的同一个版本在本节点从区块 {block} 起生效，而在以下节点从区块 {otherBlock} 起生效：{names}',
   contractsComingRemedy:
     '请在区块 {block} 之前让所有节点使用同一个部件模块并重启；当前高度为 {height}。如果来不及，请在所有节点上把该版本的“since”改为更晚的区块。',
   contractsPastRemedy:
     '该区块已经过去。请让与多数共识节点不同的节点改用这些共识节点的模块并重启，否则它们会在第一个结果不同的区块处停止。',
+  contractsSplitRemedy:
+    '该区块已经过去，而且没有可以跟随的多数：{total} 个共识节点中，最多只有 {count} 个报告了相同的版本。请与其他成员商定同一个部件模块，让所有节点使用并重启，否则群组会在第一个结果不同的区块处停止。',
   contractsUnreported: '有版本将从区块 {block} 起生效，但尚不清楚以下节点是否具备该版本：{names}',
   contractsUnreportedRemedy: '请在该区块之前用同一个部件模块启动这些节点。C++ 节点无法加载该模块。',
   engineRests: '没有交易时，共识引擎“{engine}”可能处于空闲状态',
