@@ -1,5 +1,5 @@
 /** The types that a program gets for its own native contracts and JSON-RPC methods, and the values behind them. */
-import { createEvm, type Evm } from '@bcos-ts/evm-adapter'
+import { createEvm, type Evm, forkOf } from '@bcos-ts/evm-adapter'
 import { chainContracts, startDevNode } from '@bcos-ts/node'
 import { defineParts, type Parts } from '@bcos-ts/node/parts'
 import { defineContract, forEvm, refuse } from '@bcos-ts/precompiled'
@@ -80,6 +80,28 @@ it('gives a native contract in an EVM its types', () => {
   expectTypeOf(evm).toExtend<Evm>()
   // @ts-expect-error -- that is a function of the other contract
   expect(() => evm.native('Quota').send('ping')).toThrow('ping')
+})
+
+it('runs the version of its block in a fork, and names a native contract that the fork lacks', async () => {
+  const chain = await startDevNode({ contracts: (all) => chainContracts(all, [first, second]) })
+  const client = new Client({ transport: httpTransport({ url: chain.url }), pollMs: 20 })
+  onTestFinished(() => client.close().then(() => chain.stop()))
+  const quota = Contract.native(first, { client, account: generateAccount(await client.suite()) })
+  for (const amount of [1n, 2n]) await quota.send('use', 'farm', amount)
+  const seen: unknown[] = []
+  for (const block of [1, 2]) {
+    const fork = await forkOf(chain.url, block, { contracts: [forEvm(first), forEvm(second)] })
+    const { events } = await fork.fetching(() => fork.native('Quota').send('use', ['farm', 5]))
+    seen.push(events[0]?.args)
+  }
+  expect(seen).toEqual([
+    { farm: 'farm', amount: 5n },
+    { farm: 'farm', amount: 5n, isLate: true },
+  ])
+  const bare = await forkOf(chain.url)
+  await expect(bare.fetching(() => bare.at(second.abi, quota.address).read('lot'))).rejects.toThrow(
+    /0x5100 was called, a native contract .* the option "contracts"/,
+  )
 })
 
 const parts = defineParts({

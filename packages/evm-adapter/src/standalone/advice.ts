@@ -4,8 +4,8 @@
  */
 import { equalBytes } from '@bcos-ts/common'
 import type { CallTracer, FrameEnd, StopReason, World } from '@bcos-ts/executor/internal'
-import type { Address, LogEntry } from '@bcos-ts/protocol'
-import { newerInstructionIn } from '@bcos-ts/protocol/internal/ethereum'
+import { type Address, type LogEntry, TransactionStatus as Status } from '@bcos-ts/protocol'
+import { NATIVE_CODE, newerInstructionIn } from '@bcos-ts/protocol/internal/ethereum'
 import type { VmMessage, VmStatus } from '@bcos-ts/protocol/ports'
 import type { Hardfork } from './arguments.ts'
 
@@ -13,6 +13,8 @@ import type { Hardfork } from './arguments.ts'
 const NATIVE = /^0{36}[^0]/
 const ONLY_IN_OSAKA = /^0{37}(?:00[a-f]|01[01]|100)$/
 const LOW_ADDRESS = '0'.repeat(36)
+const NATIVE_REMEDY =
+  'Pass a contract of defineContract in the option "contracts". Native contracts of a BCOS chain, such as its tables, need @bcos-ts/dev-chain'
 
 /** The stack is checked before a run of instructions, so an unknown one can appear as a missing value. */
 export function adviceOnCode(status: string, code: Uint8Array): string | undefined {
@@ -53,6 +55,8 @@ export class FrameWatcher implements CallTracer {
   /** Set by a native contract that fails, until its frame ends. */
   thrownNow: Thrown | undefined
   #origin: Origin | undefined
+  /** The address that the running frame has last looked up, if no frame has begun or ended since. */
+  #lookedUp: Address | undefined
   readonly #hardfork: Hardfork
   readonly #codeAt: (address: Address) => Uint8Array
   readonly #isNative: (address: Address) => boolean
@@ -81,9 +85,15 @@ export class FrameWatcher implements CallTracer {
 
   enter(message: VmMessage): void {
     this.#open.push(message)
+    this.#lookedUp = undefined
     if (message.depth > 0) this.messages?.push(message)
     const { codeAddress } = message
     if (codeAddress.startsWith(LOW_ADDRESS)) this.advice ??= this.#adviceOnCallee(codeAddress)
+  }
+
+  /** Before some calls, Solidity looks for code at the address. If there is none, it reverts, and no frame begins. */
+  lookedUp(address: Address): void {
+    this.#lookedUp = address
   }
 
   stopped(reason: StopReason): void {
@@ -98,7 +108,11 @@ export class FrameWatcher implements CallTracer {
 
   exit({ status, output }: FrameEnd): void {
     const message = this.#open.pop()
+    const sought = this.#lookedUp
+    this.#lookedUp = undefined
     if (status === 0 || message === undefined) return
+    if (status === Status.revertInstruction && output.length === 0 && NATIVE.test(sought ?? ''))
+      this.advice ??= this.#adviceOnCallee(sought!)
     this.failures += ` ${status}`
     const thrown = this.thrownNow
     this.thrownNow = undefined
@@ -118,10 +132,14 @@ export class FrameWatcher implements CallTracer {
   }
 
   #adviceOnCallee(address: Address): string | undefined {
-    if (this.#isNative(address) || this.#codeAt(address).length > 0) return undefined
+    if (this.#isNative(address)) return undefined
+    const code = this.#codeAt(address)
     const shown = `0x${address.replace(/^0+/, '')}`
-    if (NATIVE.test(address))
-      return `${shown} has no code. Pass a contract of defineContract in the option "contracts". Native contracts of a BCOS chain, such as its tables, need @bcos-ts/dev-chain`
+    // A node shows this code for its native contracts, so a fork has it.
+    if (NATIVE.test(address) && equalBytes(code, NATIVE_CODE))
+      return `${shown} was called, a native contract of the chain that this EVM lacks. ${NATIVE_REMEDY}`
+    if (code.length > 0) return undefined
+    if (NATIVE.test(address)) return `${shown} has no code. ${NATIVE_REMEDY}`
     return this.#hardfork === '2.x' && ONLY_IN_OSAKA.test(address)
       ? `the rules of 2.x lack the precompiled contract ${shown}. Use the hardfork "osaka"`
       : undefined

@@ -26,11 +26,11 @@ import {
 import type { Request, Runner } from './runner.ts'
 
 /** What a function has returned and emitted. */
-export interface SendResult<TValue = unknown> extends EvmSuccess {
+export interface SendResult<TValue = unknown, TEvent = EvmEvent> extends EvmSuccess {
   /** Nothing, the only return value, or the values in the form of a struct. */
   readonly result: TValue
   /** The logs that a known ABI declares, also those of other contracts. Each is read with the ABI of its emitter. */
-  readonly events: readonly EvmEvent[]
+  readonly events: readonly TEvent[]
 }
 
 type CallArguments<TAbi extends LooseAbi, TName extends string, TArgs> =
@@ -38,8 +38,8 @@ type CallArguments<TAbi extends LooseAbi, TName extends string, TArgs> =
     ? [args?: GivenArguments<TAbi, TName, TArgs>, options?: CallOptions]
     : [args: GivenArguments<TAbi, TName, TArgs>, options?: CallOptions]
 
-/** A contract in an EVM. With an ABI declared `as const`, the compiler checks names, arguments and results. */
-export class EvmContract<const TAbi extends LooseAbi = Abi> {
+/** A contract in an EVM. With an ABI declared `as const`, the compiler checks names, arguments and results. `TEvent` is what its calls can emit. */
+export class EvmContract<const TAbi extends LooseAbi = Abi, TEvent = EvmEvent> {
   /** `0x` and 40 lower-case digits. */
   readonly address: `0x${string}`
   /** The logs, events and gas of the constructor. Only `evm.deploy` sets it. */
@@ -64,8 +64,8 @@ export class EvmContract<const TAbi extends LooseAbi = Abi> {
   >(
     name: TName,
     ...rest: CallArguments<TAbi, TName, TArgs>
-  ): SendResult<FunctionResult<TAbi, TName, TArgs>>
-  send(name: string, args: unknown = [], options: CallOptions = {}): SendResult {
+  ): SendResult<FunctionResult<TAbi, TName, TArgs>, TEvent>
+  send(name: string, args: unknown = [], options: CallOptions = {}): SendResult<unknown, unknown> {
     const { success, result } = this.#run(name, args, options, true)
     return this.#decoded(success, result)
   }

@@ -5,6 +5,8 @@ import {
   type ArgumentsAnd,
   type ConstructorArguments,
   encodeArguments,
+  type EventOf,
+  type LooseAbi,
 } from '@bcos-ts/protocol/internal/abi'
 import type { StandaloneContract } from '@bcos-ts/protocol/internal/parts'
 import { EvmCallFailedError } from '../errors.ts'
@@ -19,11 +21,17 @@ import {
   toUnsigned,
 } from './arguments.ts'
 import { type AbiOf, constructorCode, type EvmArtifact, type GivenAbi } from './artifact.ts'
-import { CALL_OPTIONS, type CallOptions, type EvmCall, type EvmResult } from './calls.ts'
+import {
+  CALL_OPTIONS,
+  type CallOptions,
+  type EvmCall,
+  type EvmEvent,
+  type EvmResult,
+} from './calls.ts'
 import { EvmContract, toList } from './contract.ts'
 import { defaultSuite } from './cryptography.ts'
 import { type Accounts, BALANCE_BITS, type MemoryAccounts, NONCE_BITS } from './memory-accounts.ts'
-import { assertContracts } from './native-contracts.ts'
+import { abiOfVersions, assertContracts, versionsByAddress } from './native-contracts.ts'
 import { assembleParts, CHAIN_ID } from './parts.ts'
 import {
   BLOCK_NUMBER_BITS,
@@ -48,7 +56,7 @@ export interface EvmOptions<TNative extends StandaloneContract = StandaloneContr
   readonly suite?: CryptoSuite | undefined
   /** The curves of the precompiled contracts for KZG, BLS12-381 and P-256. @default loaded by Node.js at their first use */
   readonly curves?: OsakaCrypto | undefined
-  /** Contracts in TypeScript, each as `forEvm(contract)` of `@bcos-ts/precompiled`. @default none */
+  /** Contracts in TypeScript, each as `forEvm(contract)` of `@bcos-ts/precompiled`. Among versions, the block number chooses. @default none */
   readonly contracts?: readonly TNative[] | undefined
   /** Supplies the accounts and slots that this EVM has not written. @default an empty state */
   readonly state?: StateSource | undefined
@@ -73,6 +81,19 @@ type AbiOfNative<TNative extends StandaloneContract, TName> = TNative extends un
     ? never
     : TNative['abi']
   : never
+
+/** A name that the compiler knows must be that of a contract. Any other is checked at run time. */
+type NativeName<TNative extends StandaloneContract, TName extends string> = string extends TName
+  ? TName
+  : TName extends TNative['name']
+    ? TName
+    : TNative['name']
+
+/** A native contract calls no other one, so all events of a call are its own, and `name` narrows their `args`. */
+type NativeContract<TAbi extends LooseAbi, TEvent = EventOf<TAbi, '*'>> = EvmContract<
+  TAbi,
+  [TEvent] extends [never] ? EvmEvent : TEvent & Omit<EvmEvent, 'name' | 'args'>
+>
 
 const EVM_OPTIONS = ['hardfork', 'gas', 'chainId', 'suite', 'curves', 'contracts', 'state']
 const DEPLOY_OPTIONS = [...CALL_OPTIONS, 'libraries', 'name']
@@ -121,7 +142,8 @@ export class Evm<TNative extends StandaloneContract = StandaloneContract> {
     this.#fetched = fetched
     this.#runner = new Runner(parts, hardfork, toUnsigned('gas', gas, GAS_BITS))
     const { known } = this.#runner
-    for (const { address, abi, name } of contracts) known.bind(address, known.learn(abi), name)
+    for (const [address, versions] of versionsByAddress(contracts))
+      known.bind(address, known.learn(abiOfVersions(versions)), versions.at(-1)!.name)
   }
 
   /** Runs the constructor of a compiled contract. Throws `EVM_CALL_FAILED`. */
@@ -161,18 +183,22 @@ export class Evm<TNative extends StandaloneContract = StandaloneContract> {
     return new EvmContract(to, index, this.#runner)
   }
 
-  /** One of the option `contracts`, by the name in its definition. */
-  native<TName extends string>(name: TName): EvmContract<AbiOfNative<TNative, TName>>
-  native(name: string): EvmContract {
-    const [found, other] = this.#contracts.filter((one) => one.name === name)
-    const names = this.#contracts.map((one) => one.name).join(', ') || 'none'
-    if (found === undefined || other !== undefined)
+  /** One of the option `contracts`, by the name in its definition. It has the functions and events of all its versions. */
+  native<TName extends string>(
+    name: NativeName<TNative, TName>,
+  ): NativeContract<readonly AbiOfNative<TNative, TName>[number][]>
+  native(name: string): unknown {
+    const named = this.#contracts.filter((one) => one.name === name)
+    const [address, other] = new Set(named.map((one) => one.address))
+    const names = [...new Set(this.#contracts.map((one) => one.name))].join(', ') || 'none'
+    if (address === undefined || other !== undefined)
       refuse(
         'name',
         `that of exactly one contract in the option "contracts", which has ${names}`,
         name,
       )
-    return new EvmContract(found.address, this.#runner.known.learn(found.abi), this.#runner)
+    const abi = abiOfVersions(versionsByAddress(this.#contracts).get(address)!)
+    return new EvmContract(address, this.#runner.known.learn(abi), this.#runner)
   }
 
   /** Runs a call or creation with encoded data, and keeps its writes. A failure is a `status`. */

@@ -3,6 +3,7 @@
  * @module
  */
 import { EMPTY_BYTES, recordOf, toHex, typeNameOf } from '@bcos-ts/common/internal'
+import type { StandaloneContract } from '@bcos-ts/protocol/internal/parts'
 import { ForkNodeError } from '../errors.ts'
 import { assertNames, refuse, toUnsigned } from './arguments.ts'
 import { defaultSuite } from './cryptography.ts'
@@ -11,7 +12,10 @@ import { NodeSource, quantity } from './node-source.ts'
 import { resultsOf, type RpcEndpoint, sendAll } from './rpc-batches.ts'
 
 /** The settings of a fork's EVM, and of its requests. The chain decides the other options of an EVM. */
-export interface ForkOptions extends Pick<EvmOptions, 'gas' | 'suite' | 'curves' | 'contracts'> {
+export interface ForkOptions<TNative extends StandaloneContract = StandaloneContract> extends Pick<
+  EvmOptions<TNative>,
+  'gas' | 'suite' | 'curves' | 'contracts'
+> {
   /** HTTP headers of each request, such as `authorization`. @default none */
   readonly headers?: Readonly<Record<string, string>> | undefined
   /** The most JSON-RPC requests in one HTTP request. With 1, the node gets no batches. @default 100 */
@@ -35,11 +39,11 @@ const PROBE_ADDRESS = `0x${'f0'.repeat(20)}`
  * An EVM with the state, the chain id, the number and the time of a block. `url` is the HTTP address of a node with Ethereum's
  * JSON-RPC. Run calls in `fork.fetching`. Throws `EVM_FORK_FAILED`.
  */
-export async function forkOf(
+export async function forkOf<TNative extends StandaloneContract = StandaloneContract>(
   url: string,
   block: ForkBlock = 'latest',
-  options: ForkOptions = {},
-): Promise<Evm> {
+  options: ForkOptions<TNative> = {},
+): Promise<Evm<TNative>> {
   assertNames('the options of a fork', options, FORK_OPTIONS)
   const { gas, suite = defaultSuite(), curves, contracts } = options
   const endpoint = endpointOf(url, options)

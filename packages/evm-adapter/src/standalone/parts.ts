@@ -39,7 +39,7 @@ export function assembleParts(init: PartsInit): Parts {
   const watcher: FrameWatcher = new FrameWatcher(
     hardfork,
     (address) => accounts.code(address).bytes,
-    (address) => world.native.isNative(address),
+    (address) => native.isNative(address),
   )
   const native = openContracts(init.contracts ?? [], {
     suite,
@@ -53,7 +53,13 @@ export function assembleParts(init: PartsInit): Parts {
     suite,
     rules,
     accounts,
-    native,
+    native: {
+      ...native,
+      isNative(address) {
+        watcher.lookedUp(address)
+        return native.isNative(address)
+      },
+    },
     vm: createInterpreter({ ...init, hash: suite.hash }),
     ethereum: contracts.ofChain?.(suite, rules) ?? contracts,
     tracer: watcher,

@@ -186,6 +186,7 @@ it('refuses wrong contracts, and one that uses its own EVM', () => {
   expect(() => createEvm({ contracts: [Object(notes)] })).toThrow('forEvm of @bcos-ts/precompiled')
   expect(() => createEvm({ contracts: [forEvm(notes), forEvm(notes)] })).toThrow('Notes and Notes')
   expect(() => forEvm(Object(helloWorld))).toThrow('must be a result of defineContract')
+  // @ts-expect-error -- no contract has this name
   expect(() => open().evm.native('Note')).toThrow('which has Notes')
   const functions = { 'run()': (): void => evm.setBalance(SENDER, 1) }
   const nested = defineContract({ name: 'Nested', address: 0x5101, functions })

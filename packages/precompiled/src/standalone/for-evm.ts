@@ -6,21 +6,37 @@ import { exceptionText } from '../custom/mistake.ts'
 import type { DefinedContract } from '../define/definition.ts'
 import { nativeAddress } from '../framework/address.ts'
 import { createNativeContracts } from '../framework/native-contracts.ts'
+import { scheduleOf, sinceOf } from '../versions/schedule.ts'
 import { slotTables } from './slot-tables.ts'
+
+/** What an EVM needs to choose among the versions at an address. Its members can change in any release. */
+interface Version {
+  readonly since: number
+  /** Throws `PRECOMPILED_INVALID_DECLARATION` for versions that a node refuses. */
+  readonly assertVersions: (versions: readonly object[]) => void
+}
+
+const definitions = new WeakMap<object, DefinedContract>()
+
+function assertVersions(versions: readonly object[]): void {
+  scheduleOf(versions.flatMap((one) => definitions.get(one) ?? []))
+}
 
 /**
  * Prepares a contract of `defineContract` for the option `contracts` of `createEvm` in `@bcos-ts/evm-adapter`. It runs
- * there with the checks and the gas of a node. Each EVM has its own state.
+ * there with the checks and the gas of a node. Each EVM has its own state, which the versions of a contract share.
  */
 export function forEvm<TContract extends DefinedContract>(
   contract: TContract,
-): StandaloneContract<TContract['name'], TContract['abi']> {
+): StandaloneContract<TContract['name'], TContract['abi']> & Version {
   const contracts = aloneInGroup(contract)
   const address = nativeAddress(contract.address)
-  return {
+  const prepared: ReturnType<typeof forEvm<TContract>> = {
     name: contract.name,
     address,
     abi: contract.abi,
+    since: sinceOf(contract),
+    assertVersions,
     open(host) {
       const { suite, hasEthereum } = host
       const onFailure = (cause: unknown): void => host.onFailure(cause, exceptionText(cause))
@@ -32,6 +48,8 @@ export function forEvm<TContract extends DefinedContract>(
           .call(call)
     },
   }
+  definitions.set(prepared, contract)
+  return prepared
 }
 
 /** The native contracts of a group that has only this one from its first block on, whatever extension it needs. */
