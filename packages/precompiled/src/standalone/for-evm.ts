@@ -9,15 +9,9 @@ import { createNativeContracts } from '../framework/native-contracts.ts'
 import { scheduleOf, sinceOf } from '../versions/schedule.ts'
 import { slotTables } from './slot-tables.ts'
 
-/** What an EVM needs to choose among the versions at an address. Its members can change in any release. */
-interface Version {
-  readonly since: number
-  /** Throws `PRECOMPILED_INVALID_DECLARATION` for versions that a node refuses. */
-  readonly assertVersions: (versions: readonly object[]) => void
-}
-
 const definitions = new WeakMap<object, DefinedContract>()
 
+/** Throws `PRECOMPILED_INVALID_DECLARATION` for versions that a node refuses. */
 function assertVersions(versions: readonly object[]): void {
   scheduleOf(versions.flatMap((one) => definitions.get(one) ?? []))
 }
@@ -28,15 +22,13 @@ function assertVersions(versions: readonly object[]): void {
  */
 export function forEvm<TContract extends DefinedContract>(
   contract: TContract,
-): StandaloneContract<TContract['name'], TContract['abi']> & Version {
+): StandaloneContract<TContract['name'], TContract['abi']> {
   const contracts = aloneInGroup(contract)
   const address = nativeAddress(contract.address)
-  const prepared: ReturnType<typeof forEvm<TContract>> = {
+  const standalone: StandaloneContract<TContract['name'], TContract['abi']> = {
     name: contract.name,
     address,
     abi: contract.abi,
-    since: sinceOf(contract),
-    assertVersions,
     open(host) {
       const { suite, hasEthereum } = host
       const onFailure = (cause: unknown): void => host.onFailure(cause, exceptionText(cause))
@@ -48,6 +40,8 @@ export function forEvm<TContract extends DefinedContract>(
           .call(call)
     },
   }
+  // With these two, an EVM chooses among the versions at an address.
+  const prepared = { ...standalone, since: sinceOf(contract), assertVersions }
   definitions.set(prepared, contract)
   return prepared
 }
