@@ -6,18 +6,26 @@ import { exceptionText } from '../custom/mistake.ts'
 import type { DefinedContract } from '../define/definition.ts'
 import { nativeAddress } from '../framework/address.ts'
 import { createNativeContracts } from '../framework/native-contracts.ts'
+import { scheduleOf, sinceOf } from '../versions/schedule.ts'
 import { slotTables } from './slot-tables.ts'
+
+const definitions = new WeakMap<object, DefinedContract>()
+
+/** Throws `PRECOMPILED_INVALID_DECLARATION` for versions that a node refuses. */
+function assertVersions(versions: readonly object[]): void {
+  scheduleOf(versions.flatMap((one) => definitions.get(one) ?? []))
+}
 
 /**
  * Prepares a contract of `defineContract` for the option `contracts` of `createEvm` in `@bcos-ts/evm-adapter`. It runs
- * there with the checks and the gas of a node. Each EVM has its own state.
+ * there with the checks and the gas of a node. Each EVM has its own state, which the versions of a contract share.
  */
 export function forEvm<TContract extends DefinedContract>(
   contract: TContract,
 ): StandaloneContract<TContract['name'], TContract['abi']> {
   const contracts = aloneInGroup(contract)
   const address = nativeAddress(contract.address)
-  return {
+  const standalone: StandaloneContract<TContract['name'], TContract['abi']> = {
     name: contract.name,
     address,
     abi: contract.abi,
@@ -32,6 +40,10 @@ export function forEvm<TContract extends DefinedContract>(
           .call(call)
     },
   }
+  // With these two, an EVM chooses among the versions at an address.
+  const prepared = { ...standalone, since: sinceOf(contract), assertVersions }
+  definitions.set(prepared, contract)
+  return prepared
 }
 
 /** The native contracts of a group that has only this one from its first block on, whatever extension it needs. */
