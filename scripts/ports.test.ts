@@ -7,7 +7,7 @@ const PORTS = join(import.meta.dirname, '..', 'packages', 'protocol', 'src', 'po
 
 /** A custom part, or one of the built-in ones, can lack these abilities. */
 const ABILITIES = `backup charged clockOffsetMs compact hashedRows knownBlock load loss ofChain
-  ofEthereum onRefused openReader prefetch prefetchAsync progress replace rewrite
+  ofEthereum onRefused openBlock openReader prefetch prefetchAsync progress replace rewrite
   rowsOf scanInOrder scanWithout scanWithoutArchive secure segments servesPast
   shard skipped snapshot stallOf step timesOf waitingGroups`.split(/\s+/)
 

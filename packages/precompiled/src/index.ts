@@ -58,3 +58,4 @@ export type {
   OutputParameter,
   ResultValue,
 } from './framework/signature.ts'
+export type { AbiOf } from './define/types.ts'

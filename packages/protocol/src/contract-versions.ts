@@ -34,6 +34,7 @@ export interface VersionDifference {
 /** How many versions the custom contracts of a node can have together. */
 export const CONTRACT_VERSIONS_MAX = 1000
 
+/** The form of a fingerprint. */
 export const FINGERPRINT: RegExp = /^[\da-f]{16}$/
 
 /** How `other` differs from `expected` in the blocks up to `height`, earliest first. */

@@ -193,3 +193,4 @@ export type {
 export type { MinedTransaction, PendingTransaction, TransactionCount } from './json/transaction.ts'
 export type { BatchReceipts } from './json/receipt.ts'
 export type { ExpiredTrace, TracedCall, TransactionTrace } from './json/trace.ts'
+export type { OwnMethodCalls } from './client/own-methods.ts'

@@ -12,3 +12,4 @@ export {
 export { serverEngine, type ServerEngineInit } from './server-engine.ts'
 export type { ServerKind, ServerStorage, ServerStorageInit } from './server-storage.ts'
 export type { ServerView, ServerViewInit } from './server-view.ts'
+export type { BlockBytes, ReceiptMarks } from '@bcos-ts/protocol/internal/codecs'
