@@ -79,6 +79,8 @@ export interface EngineStorage extends TableStorage {
 export interface StorageReader extends Startable {
   /** The state after the latest committed block. */
   latest(): StorageSnapshot
+  /** The same as `openBlock` of the storage. */
+  openBlock?(hash: string): BlockBytes | undefined
 }
 
 /** A kind of database. It declares what it can do, and a node refuses features that need more. */

@@ -1,15 +1,13 @@
 import type { Startable } from '@bcos-ts/common'
-import type {
-  ByteReader,
-  ByteStore,
-  RowsOfKey,
-  StorageSnapshot,
-  TableStorage,
-} from '@bcos-ts/protocol/ports'
+import { SystemTableName } from '@bcos-ts/protocol/internal'
+import type { BlockBytes } from '@bcos-ts/protocol/internal/codecs'
+import type { ByteReader, RowsOfKey, StorageSnapshot, TableStorage } from '@bcos-ts/protocol/ports'
+import type { BlockFileStore } from '../block-files/block-file-store.ts'
 import type { StoreCipher } from '../bytes/encrypted-store.ts'
 import { committedIn, snapshotOf } from './byte-tables.ts'
 import { createSecondaryStore } from './embedded-store.ts'
 import { withLayers } from './layers.ts'
+import { placeBytes } from './places.ts'
 import { scanInOrder } from './read-tables.ts'
 
 /** The state after one block, unaffected by later commits. */
@@ -58,9 +56,9 @@ export const orderedEntriesOf = (view: StorageSnapshot): ByteReader | undefined 
 
 /** Reads the tables in a byte store that another thread writes. */
 export class ByteTablesReader implements LevelReader {
-  readonly #store: ByteStore
+  readonly #store: BlockFileStore
 
-  constructor(store: ByteStore) {
+  constructor(store: BlockFileStore) {
     this.#store = store
   }
 
@@ -82,6 +80,10 @@ export class ByteTablesReader implements LevelReader {
     }
     orderedEntries.set(ordered, view)
     return ordered
+  }
+
+  openBlock(hash: string): BlockBytes | undefined {
+    return this.#store.openBlock?.(placeBytes(SystemTableName.hashToBlock, hash))
   }
 
   at(blockNumber: number): StateView | undefined {

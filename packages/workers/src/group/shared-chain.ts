@@ -139,8 +139,13 @@ export class SharedChain implements BlockStore, Startable {
   /** A chain that contains this block; by default the latest one. */
   #upTo(number = this.height()): BlockStore {
     if (this.#store === undefined || this.#store.height() < Math.min(number, this.height())) {
-      const { suite, rules } = this.#init
-      this.#store = openBlockStore({ storage: this.#storage, suite, rules, earlier: this.#store })
+      const { suite, rules, reader } = this.#init
+      const [storage, earlier, openBlock] = [
+        this.#storage,
+        this.#store,
+        reader.openBlock?.bind(reader),
+      ]
+      this.#store = openBlockStore({ storage, suite, rules, earlier, openBlock })
     }
     return this.#store
   }
