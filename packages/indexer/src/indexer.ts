@@ -7,12 +7,14 @@ import {
   startAll,
   systemTimers,
 } from '@bcos-ts/common/internal'
+import type { LocateLogs } from '@bcos-ts/protocol/internal'
 import type { ChainIndex, IndexPage } from '@bcos-ts/protocol/ports'
 import { IndexUnavailableError } from './errors.ts'
 import { Follower, type FollowerInit, type IndexerInit } from './follower.ts'
 import type { IndexData } from './index-data.ts'
 import { searchEvents } from './lists/events.ts'
 import { gapOf } from './lists/gaps.ts'
+import { findLogPlaces } from './lists/log-places.ts'
 import { prepareBlock } from './prepared-block.ts'
 import { ReportWriter } from './reports/report-writer.ts'
 import { type Budget, type Search, search } from './store/search.ts'
@@ -31,6 +33,8 @@ const FRESH_BLOCKS = 16
 export interface Indexer extends ChainIndex, Startable {
   /** Resolves when a block is indexed. Throws `INDEX_UNAVAILABLE` when the index does not advance. */
   reached(block: number): Promise<void>
+  /** For the searches of a node in its own blocks. It can change in any release. */
+  readonly locateLogs: LocateLogs
 }
 
 /** Creates an index. `start` does not wait for it, and does not fail: `status` has its progress and its problem. */
@@ -88,14 +92,7 @@ function createQueries(init: FollowerInit): Indexer {
     read: (data: IndexData, height: number) => T | Promise<T>,
   ): Promise<T> => {
     const height = await fresh()
-    const { data, problem = 'it is not open yet' } = follower
-    if (data === undefined) throw new IndexUnavailableError(problem)
-    try {
-      return await read(data, height)
-    } catch (error) {
-      follower.notice(error)
-      throw error
-    }
+    return withData(follower, (data) => read(data, height))
   }
   const page =
     <T>(searchOf: (data: IndexData, filter: unknown) => Search<T>) =>
@@ -124,6 +121,26 @@ function createQueries(init: FollowerInit): Indexer {
     contracts: page((data, filter) => data.registrations.search(filter)),
     rowChanges: page((data, filter) => data.rows.search(filter, data.gaps)),
     address: (filter) => query((data) => data.address(filter)),
+    locateLogs: (pattern, fromBlock, to) =>
+      withData(follower, async ({ events, head }) => {
+        const range = { fromBlock, toBlock: Math.min(to, head.block) }
+        return findLogPlaces(events, pattern, range, await turns.budget())
+      }),
+  }
+}
+
+/** Throws `INDEX_UNAVAILABLE` while the index is not open, and tells the follower about damage. */
+async function withData<T>(
+  follower: Follower,
+  read: (data: IndexData) => T | Promise<T>,
+): Promise<T> {
+  const { data, problem = 'it is not open yet' } = follower
+  if (data === undefined) throw new IndexUnavailableError(problem)
+  try {
+    return await read(data)
+  } catch (error) {
+    follower.notice(error)
+    throw error
   }
 }
 

@@ -50,7 +50,7 @@ export interface GroupInit {
   readonly rowsOf?: GroupService['rowsOf']
   readonly inspector?: GroupService['inspector']
   /** The index of transactions and events by address and time. Started last and stopped first. */
-  readonly index?: (ChainIndex & Startable) | undefined
+  readonly index?: (ChainIndex & Pick<GroupService, 'locateLogs'> & Startable) | undefined
   /** Compares the custom native contracts of the members. */
   readonly contractVersions?: GroupService['contractVersions'] & Startable
   /** Creates the service that stores the content of documents. */
@@ -146,7 +146,7 @@ export function createGroup(init: GroupInit): Group {
     ...(init.timesOf !== undefined && { timesOf: init.timesOf }),
     ...(init.rowsOf !== undefined && { rowsOf: init.rowsOf }),
     ...(init.inspector !== undefined && { inspector: init.inspector }),
-    ...(init.index !== undefined && { index: init.index }),
+    ...(init.index !== undefined && { index: init.index, locateLogs: init.index.locateLogs }),
     segments: (blockNumber) => {
       const block = chain.block(blockNumber)
       return block && executor.segments(block)

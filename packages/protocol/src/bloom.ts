@@ -24,6 +24,13 @@ export function logBloom(logs: readonly LogEntry[], suite: CryptoSuite): Uint8Ar
   return bloom
 }
 
+/** The bits of several blooms together. */
+export function unitedBloom(blooms: Iterable<Uint8Array>): Uint8Array {
+  const united = new Uint8Array(BLOOM_BYTES)
+  for (const bloom of blooms) for (let at = 0; at < BLOOM_BYTES; at++) united[at]! |= bloom[at]!
+  return united
+}
+
 function setBits(bloom: Uint8Array, hash: Uint8Array): void {
   for (let i = 0; i < 6; i += 2) {
     const bit = ((hash[i]! << 8) | hash[i + 1]!) & 2047

@@ -4,7 +4,7 @@
  */
 export * from './index.ts'
 export { adoptClaims, batchOfClaims, recoverSenders } from './senders.ts'
-export { logBloom } from './bloom.ts'
+export { logBloom, unitedBloom } from './bloom.ts'
 export {
   type AccountRight,
   CLOSED_GROUP_KEY,
@@ -86,3 +86,4 @@ export {
 } from './version.ts'
 export { errorCodeOf, type Outcome, outcomeOf } from './outcome.ts'
 export { InvalidAbiError, InvalidBlockError } from './errors.ts'
+export { isMatch, type LocateLogs, type LogPattern, type LogPlaces } from './log-pattern.ts'

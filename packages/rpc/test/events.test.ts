@@ -1,8 +1,9 @@
 import { BcosError, toHex } from '@bcos-ts/common'
 import type { Block, LogEntry } from '@bcos-ts/protocol'
 import { ChannelType as Type } from '@bcos-ts/protocol/channel'
+import { isMatch } from '@bcos-ts/protocol/internal'
 import { describe, expect, it, vi } from 'vitest'
-import { isMatch, parseEventRequest } from '../src/events/filter.ts'
+import { parseEventRequest } from '../src/events/filter.ts'
 import { channelNodes } from './channel.ts'
 import type { TestClient } from './client.ts'
 

@@ -80,6 +80,7 @@ export function createThreadedIndexer(init: ThreadedIndexerInit): Indexer {
     contracts: (filter) => ask((one) => one.call('contracts', filter)),
     rowChanges: (filter) => ask((one) => one.call('rowChanges', filter)),
     address: (filter) => ask((one) => one.call('address', filter)),
+    locateLogs: (pattern, from, to) => ask((one) => one.call('locateLogs', pattern, from, to)),
   }
 }
 

@@ -4,6 +4,7 @@
  */
 import type { CryptoSuite } from '@bcos-ts/common/crypto'
 import type { Block } from '../block.ts'
+import { unitedBloom } from '../bloom.ts'
 import { InvalidBlockError } from '../errors.ts'
 import { hashAdjacent, hashEach } from '../hash-each.ts'
 import type { Receipt } from '../receipt.ts'
@@ -11,6 +12,7 @@ import { hashesOf, TransactionBatch } from '../transaction-batch.ts'
 import type { Transaction } from '../transaction.ts'
 import { DEFAULT_RULES, type VersionRules } from '../version.ts'
 import {
+  bloomOfReceipt,
   gasOfReceipt,
   logsOfReceipt,
   type ReceiptMarks,
@@ -29,6 +31,10 @@ export interface BlockParts {
   receipt(index: number): Receipt | undefined
   /** The gas and the logs of the receipts before a position. `undefined` unless the block is stored and plain (`ReceiptMarks`). */
   totalsBefore(index: number): { readonly gas: number; readonly logs: number } | undefined
+  /** The length of all encoded transactions. */
+  transactionBytes(): number
+  /** The bits of the blooms of all receipts that have logs. */
+  logBloom(): Uint8Array
   /** 32 bytes for each transaction. */
   transactionHashes(): Uint8Array
   /** 32 bytes for each receipt. */
@@ -62,6 +68,9 @@ export function partsOfBlock(
     transaction: (index) => transactions[index],
     receipt: (index) => receipts[index],
     totalsBefore: () => undefined,
+    transactionBytes: () => transactions.reduce((sum, { raw }) => sum + raw.length, 0),
+    logBloom: () =>
+      unitedBloom(receipts.filter(({ logs }) => logs.length > 0).map((one) => one.logBloom)),
     transactionHashes: () => hashesOf(transactions),
     receiptHashes: () =>
       receiptHashes.getOrInsertComputed(receipts, () =>
@@ -131,17 +140,37 @@ export class EncodedParts implements BlockParts {
     return at
   }
 
+  transactionBytes(): number {
+    if (this.count === 0) return 0
+    const table = this.#bytes.slice(this.#list.from, this.#list.from + WORD * (this.count + 2))
+    const offsets = new DataView(table.buffer, table.byteOffset, table.length)
+    return offsets.getUint32(table.length - WORD, true) - offsets.getUint32(WORD, true)
+  }
+
+  logBloom(): Uint8Array {
+    const receipts = this.#receipts()
+    const blooms = []
+    for (let at = 0; at < receipts.length; at = endOfItem(receipts, at))
+      if (logsOfReceipt(receipts, at) > 0) blooms.push(bloomOfReceipt(receipts, at))
+    return unitedBloom(blooms)
+  }
+
   transactionHashes(): Uint8Array {
     const { raws, lengths } = locateTransactions(this.#bytes.slice(this.#list.from, this.#list.to))
     return hashAdjacent(raws, lengths, this.#suite)
   }
 
   receiptHashes(): Uint8Array {
-    const { length, marks } = this.#bytes
-    const receipts = this.#bytes.slice(marks.offsets[0] ?? length, length)
+    const receipts = this.#receipts()
     let at = 0
     const lengths = new Uint32Array(this.count).map(() => -at + (at = endOfItem(receipts, at)))
     return hashAdjacent(receipts, lengths, this.#suite)
+  }
+
+  /** All encoded receipts, one after the other. */
+  #receipts(): Uint8Array {
+    const { length, marks } = this.#bytes
+    return this.#bytes.slice(marks.offsets[0] ?? length, length)
   }
 
   #has(index: number): boolean {

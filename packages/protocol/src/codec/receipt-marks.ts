@@ -24,6 +24,7 @@ export interface ReceiptMarks {
 
 /** A sum of a million such values is an exact number. */
 const GAS_BYTES_MAX = 4
+const POSITION_OF_BLOOM = 3
 const POSITION_OF_RECEIVER = 4
 
 /** Throws `PROTOCOL_INVALID_RLP` and `PROTOCOL_INVALID_BLOCK`. */
@@ -57,6 +58,13 @@ export function gasOfReceipt(bytes: Uint8Array, at: number): number {
   const gasAt = endOfItem(bytes, payloadOfItem(bytes, at))
   const [from, to] = [payloadOfItem(bytes, gasAt), endOfItem(bytes, gasAt)]
   return to - from <= GAS_BYTES_MAX ? numberIn(bytes, from, to) : 0
+}
+
+/** The bloom of the encoded receipt at a position. */
+export function bloomOfReceipt(bytes: Uint8Array, at: number): Uint8Array {
+  let item = payloadOfItem(bytes, at)
+  for (let skipped = 0; skipped < POSITION_OF_BLOOM; skipped++) item = endOfItem(bytes, item)
+  return bytes.subarray(payloadOfItem(bytes, item), endOfItem(bytes, item))
 }
 
 /** How many logs the encoded receipt at a position has. They are its only list. */

@@ -1,6 +1,7 @@
 import type { ByteText } from '@bcos-ts/common'
 import type { GroupContractVersions } from '../contract-versions.ts'
 import type { DocumentService } from '../documents/ports.ts'
+import type { LocateLogs } from '../log-pattern.ts'
 import type { HashText, NodeId } from '../primitives.ts'
 import type { Amop } from './amop.ts'
 import type { BlockStore, NodeRole } from './block-store.ts'
@@ -31,6 +32,8 @@ export interface GroupService {
   readonly inspector?: StateInspector | undefined
   /** Transactions, events and tokens by address and time. */
   readonly index?: ChainIndex | undefined
+  /** Which receipts have certain logs, as far as the index knows. It can change in any release. */
+  readonly locateLogs?: LocateLogs | undefined
   /** The custom native contracts of the members, for the JSON-RPC methods. It can change in any release. */
   readonly contractVersions?: GroupContractVersions | undefined
   /** The content of documents, for the JSON-RPC methods. It can change in any release. */

@@ -6,21 +6,17 @@ import { to0x } from '@bcos-ts/common'
 import type { HashText } from '@bcos-ts/protocol'
 import type { JsonValue } from '@bcos-ts/protocol/json'
 import { quantity } from '../views/format.ts'
+import { listingOf, openListing } from './block-listing.ts'
 import type { Context, EthereumMethod, Methods, Params } from './context.ts'
 import { refused } from './errors.ts'
-import {
-  type ListedBlock,
-  listedBlock,
-  type ListedTransaction,
-  withSenders,
-} from './listed-block.ts'
+import { type BlockHead, listedBlock, type ListedTransaction, withSenders } from './listed-block.ts'
 import { findBlock, isHeadTag, readFlag, readHash, readQuantity } from './params.ts'
 import { isListedPending } from './pool.ts'
 import { blockView, minedView, pendingView, receiptView } from './views.ts'
 
 type BlockReader = (
   context: Context,
-  block: ListedBlock,
+  number: number,
   second: JsonValue | undefined,
 ) => JsonValue | Promise<JsonValue>
 
@@ -28,7 +24,7 @@ type BlockReader = (
 function byNumber(read: BlockReader): EthereumMethod['run'] {
   return (context, [given, second]) => {
     const number = findBlock(context.group.chain, given)
-    return number === undefined ? null : read(context, listedBlock(context, number), second)
+    return number === undefined ? null : read(context, number, second)
   }
 }
 
@@ -50,11 +46,11 @@ function byHash(read: BlockReader): EthereumMethod['run'] {
 export function findMined(
   context: Context,
   hash: HashText,
-): readonly [ListedBlock, ListedTransaction] | undefined {
+): readonly [BlockHead, ListedTransaction] | undefined {
   const mined = minedOrWaiting(context, hash)
   if (mined === undefined) return undefined
-  const block = listedBlock(context, mined.blockNumber)
-  const one = block.byPosition[mined.index]
+  const block = openListing(context, mined.blockNumber)
+  const one = block.atPosition(mined.index, mined.transaction)
   return one && [block, one]
 }
 
@@ -68,16 +64,23 @@ function minedOrWaiting({ group: { chain, pool } }: Context, hash: HashText) {
   }
 }
 
-const block: BlockReader = async (context, found, full) => {
-  const isFull = readFlag(full, 'second parameter')
-  return blockView(context, isFull ? await withSenders(context, found) : found, isFull)
+const block: BlockReader = async (context, number, full) => {
+  if (!readFlag(full, 'second parameter')) {
+    const listing = openListing(context, number)
+    const hashes = listing.hashes().map((hash) => `0x${hash}`)
+    return blockView(context, listing, hashes)
+  }
+  const found = await withSenders(context, listedBlock(context, number))
+  const views = found.transactions.map((one) => minedView(found, one, context.suite))
+  return blockView(context, listingOf(context, found), views)
 }
 
-const count: BlockReader = (_context, { transactions }) => quantity(transactions.length)
+const count: BlockReader = (context, number) => quantity(openListing(context, number).count)
 
-const transactionAt: BlockReader = ({ suite }, found, index) => {
-  const one = found.transactions[Number(readQuantity(index, 'index'))]
-  return one === undefined ? null : minedView(found, one, suite)
+const transactionAt: BlockReader = (context, number, index) => {
+  const listing = openListing(context, number)
+  const one = listing.at(Number(readQuantity(index, 'index')))
+  return one === undefined ? null : minedView(listing, one, context.suite)
 }
 
 function pendingOf({ group }: Context, hash: HashText) {
@@ -121,8 +124,8 @@ export const blockMethods: Methods = {
   eth_getBlockReceipts: {
     access: 'read',
     target: 'group',
-    run: byNumber(async (context, found) => {
-      await withSenders(context, found)
+    run: byNumber(async (context, number) => {
+      const found = await withSenders(context, listedBlock(context, number))
       return found.transactions.map((one) => receiptView(found, one, context.suite))
     }),
   },

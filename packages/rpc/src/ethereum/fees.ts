@@ -5,7 +5,8 @@
 import { whenLoaded } from '@bcos-ts/common/internal'
 import type { JsonValue } from '@bcos-ts/protocol/json'
 import { quantity } from '../views/format.ts'
-import type { Methods } from './context.ts'
+import { openListing } from './block-listing.ts'
+import type { Context, Methods } from './context.ts'
 import { invalidParams } from './errors.ts'
 import { effectivePrice, type ListedBlock, listedBlock } from './listed-block.ts'
 import { knownBlock, listOf, optional, readQuantity, unexpected } from './params.ts'
@@ -32,7 +33,7 @@ function readPercentiles(value: JsonValue | undefined): readonly number[] {
 /** The tips at which these shares of the block's gas are reached. */
 function rewardsOf(block: ListedBlock, percentiles: readonly number[]): JsonValue {
   const { baseFee } = block
-  const tips = (baseFee === 0n ? [] : block.transactions)
+  const tips = block.transactions
     .map((one) => ({ tip: effectivePrice(one, baseFee) - baseFee, gas: Number(one.gasUsed) }))
     .toSorted((a, b) => Number(a.tip - b.tip))
   let at = 0
@@ -42,6 +43,20 @@ function rewardsOf(block: ListedBlock, percentiles: readonly number[]): JsonValu
     while (gas < wanted && at < tips.length - 1) gas += tips[++at]?.gas ?? 0
     return quantity(tips[at]?.tip ?? 0n)
   })
+}
+
+/** One block of a history. Only tips need its transactions, and with a base fee of 0 nobody pays one. */
+function feesOf(context: Context, number: number, percentiles: readonly number[]) {
+  const listing = openListing(context, number)
+  const [{ baseFee }, gasUsed] = [listing, listing.gasUsed()]
+  const hasTips = baseFee > 0n && percentiles.length > 0
+  return {
+    baseFee,
+    ratio: Number(gasUsed) / Number(blockGasLimit(context, gasUsed)),
+    rewards: hasTips
+      ? rewardsOf(listedBlock(context, number), percentiles)
+      : percentiles.map(() => '0x0'),
+  }
 }
 
 export const feeMethods: Methods = {
@@ -72,10 +87,11 @@ export const feeMethods: Methods = {
       const gasUsedRatio: number[] = []
       const reward: JsonValue[] = []
       for (let number = first; number <= last; number++) {
-        const block = await context.turns.run(() => whenLoaded(() => listedBlock(context, number)))
-        baseFeePerGas.push(quantity(block.baseFee))
-        gasUsedRatio.push(Number(block.gasUsed) / Number(blockGasLimit(context, block)))
-        reward.push(rewardsOf(block, percentiles))
+        const read = () => feesOf(context, number, percentiles)
+        const { baseFee, ratio, rewards } = await context.turns.run(() => whenLoaded(read))
+        baseFeePerGas.push(quantity(baseFee))
+        gasUsedRatio.push(ratio)
+        reward.push(rewards)
       }
       return {
         oldestBlock: quantity(first),

@@ -13,6 +13,7 @@ import {
   recoverSenders,
   type Transaction,
   TransactionStatus,
+  unitedBloom,
 } from '@bcos-ts/protocol/internal'
 import { isHeartbeat, isSkipped } from '@bcos-ts/protocol/internal/ethereum'
 import type { Context } from './context.ts'
@@ -34,25 +35,41 @@ export interface ListedTransaction {
   readonly firstLogIndex: number
 }
 
-export interface ListedBlock {
+/** What the views of transactions, receipts and logs show of their block. */
+export interface BlockHead {
   readonly header: BlockHeader
   /** With `0x`. */
   readonly hash: string
+  readonly baseFee: bigint
+}
+
+export interface ListedBlock extends BlockHead {
   readonly transactions: readonly ListedTransaction[]
   /** By position in the stored block. */
   readonly byPosition: readonly (ListedTransaction | undefined)[]
   readonly gasUsed: bigint
-  readonly baseFee: bigint
 }
 
 /** Entries end with the block store's cache of decoded blocks. */
 const listed = new WeakMap<Block, ListedBlock>()
 const blooms = new WeakMap<ListedBlock, Uint8Array>()
 
+export function headOf(
+  { group: { chain } }: Context,
+  number: number,
+  header: BlockHeader | undefined,
+): BlockHead {
+  const hash = chain.hashOf(number)
+  assert(header !== undefined && hash !== undefined, 'a chain has the blocks up to its height')
+  return { header, hash: to0x(hash), baseFee: baseFeeOf(chain, number) }
+}
+
 /** The block must not be above the height. */
-export function listedBlock({ group: { chain }, rules }: Context, number: number): ListedBlock {
-  const [block, hash] = [chain.block(number), chain.hashOf(number)]
-  assert(block !== undefined && hash !== undefined, 'a chain has the blocks up to its height')
+export function listedBlock(context: Context, number: number): ListedBlock {
+  const { chain } = context.group
+  const { rules } = context
+  const block = chain.block(number)
+  assert(block !== undefined, 'a chain has the blocks up to its height')
   const known = listed.get(block)
   if (known !== undefined) return known
   const hasHeartbeats = hasExtension(chain, number)
@@ -70,14 +87,14 @@ export function listedBlock({ group: { chain }, rules }: Context, number: number
     const gas = BigInt.asIntN(256, receipt.gasUsed - (before ?? 0n))
     const gasUsed = gas < 0n ? 0n : gas
     cumulativeGas += gasUsed
-    const place = { index: transactions.length, position, firstLogIndex: logCount }
-    const one = { transaction, receipt, gasUsed, cumulativeGas, ...place }
+    const [index, firstLogIndex] = [transactions.length, logCount]
+    const one = { transaction, index, position, receipt, gasUsed, cumulativeGas, firstLogIndex }
     logCount += receipt.logs.length
     transactions.push(one)
     return one
   })
-  const totals = { gasUsed: cumulativeGas, baseFee: baseFeeOf(chain, number) }
-  const result = { header: block.header, hash: to0x(hash), transactions, byPosition, ...totals }
+  const head = headOf(context, number, block.header)
+  const result = { ...head, transactions, byPosition, gasUsed: cumulativeGas }
   listed.set(block, result)
   return result
 }
@@ -90,12 +107,8 @@ export function receiptBloom(receipt: Receipt, suite: CryptoSuite): Uint8Array {
 export function blockBloom(block: ListedBlock, suite: CryptoSuite): Uint8Array {
   const known = blooms.get(block)
   if (known !== undefined) return known
-  const bloom = new Uint8Array(BLOOM_BYTES)
-  for (const { receipt } of block.transactions) {
-    if (receipt.logs.length === 0) continue
-    const bits = receiptBloom(receipt, suite)
-    for (let at = 0; at < BLOOM_BYTES; at++) bloom[at] = (bloom[at] ?? 0) | (bits[at] ?? 0)
-  }
+  const withLogs = block.transactions.filter(({ receipt }) => receipt.logs.length > 0)
+  const bloom = unitedBloom(withLogs.map(({ receipt }) => receiptBloom(receipt, suite)))
   blooms.set(block, bloom)
   return bloom
 }

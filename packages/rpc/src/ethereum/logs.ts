@@ -2,18 +2,26 @@
  * Searches logs in ranges of blocks (protocol/ethereum-rpc §4).
  * @module
  */
-import { fromHex, SteadyClock, toHex, whenLoaded } from '@bcos-ts/common/internal'
+import { fromHex, SteadyClock, whenLoaded } from '@bcos-ts/common/internal'
 import { keccak256 } from '@bcos-ts/crypto'
-import type { LogEntry } from '@bcos-ts/protocol'
+import { isMatch, type LogEntry, type LogPattern } from '@bcos-ts/protocol/internal'
 import type { JsonObject, JsonValue } from '@bcos-ts/protocol/internal/json'
 import type { BlockStore } from '@bcos-ts/protocol/ports'
 import { VALUE_BYTES } from '../clients/registrations.ts'
+import { areFew, LogGuide } from '../events/log-guide.ts'
 import { type Collect, SharedLimit } from '../shared-limit.ts'
 import { quantity } from '../views/format.ts'
+import { openListing } from './block-listing.ts'
 import type { BloomIndex } from './bloom-index.ts'
 import type { Context } from './context.ts'
 import { invalidParams, overLimit, refused } from './errors.ts'
-import { blockBloom, BLOOM_BYTES, type ListedBlock, listedBlock } from './listed-block.ts'
+import {
+  blockBloom,
+  type BlockHead,
+  BLOOM_BYTES,
+  listedBlock,
+  type ListedTransaction,
+} from './listed-block.ts'
 import { findBlock, listOf, optional, readAddress, readBlockNumber, readHash } from './params.ts'
 import { logView } from './views.ts'
 
@@ -46,8 +54,7 @@ function bitsOf(item: string): readonly number[] {
 
 /** The members `address` and `topics` of a filter. */
 export class LogCriteria {
-  readonly #addresses: Choice
-  readonly #topics: readonly Choice[]
+  readonly pattern: LogPattern
   /** For each restricted position, the three bits of each value. Only a search pays for their hashes. */
   #bits: readonly Uint16Array[] | undefined
 
@@ -56,17 +63,20 @@ export class LogCriteria {
       throw invalidParams(`invalid topics: a log has at most ${TOPICS_MAX}`)
     }
     const readTopics = listOf((one, name) => readChoice(readHash, one, name))
-    this.#addresses = readChoice(readAddress, address, 'address')
-    this.#topics = optional(readTopics, topics, 'topics') ?? []
+    this.pattern = {
+      addresses: readChoice(readAddress, address, 'address'),
+      topics: optional(readTopics, topics, 'topics') ?? [],
+    }
   }
 
   /** The memory of its values. */
   get bytes(): number {
-    return VALUE_BYTES * this.#topics.reduce((sum, { size }) => sum + size, this.#addresses.size)
+    const { addresses, topics } = this.pattern
+    return VALUE_BYTES * topics.reduce((sum, { size }) => sum + size, addresses.size)
   }
 
   mayMatch(bloom: Uint8Array): boolean {
-    this.#bits ??= [this.#addresses, ...this.#topics]
+    this.#bits ??= [this.pattern.addresses, ...this.pattern.topics]
       .filter(({ size }) => size > 0)
       .map((choice) => Uint16Array.from([...choice].flatMap(bitsOf)))
     if (this.#bits.length === 0) return bloom.some((byte) => byte !== 0)
@@ -79,10 +89,11 @@ export class LogCriteria {
     })
   }
 
-  logsOf(block: ListedBlock): { readonly logs: readonly JsonObject[]; readonly bytes: number } {
+  /** The matching logs of some transactions of a block. */
+  logsOf(block: BlockHead, transactions: readonly ListedTransaction[]): BlockLogs {
     const logs: JsonObject[] = []
     let bytes = 0
-    for (const one of block.transactions) {
+    for (const one of transactions) {
       one.receipt.logs.forEach((log, at) => {
         if (!this.#matches(log)) return
         logs.push(logView(block, one, at))
@@ -92,13 +103,16 @@ export class LogCriteria {
     return { logs, bytes }
   }
 
-  #matches({ address, topics }: LogEntry): boolean {
-    if (this.#addresses.size > 0 && !this.#addresses.has(address)) return false
-    return this.#topics.every((choice, at) => {
-      const topic = topics[at]
-      return topic !== undefined && (choice.size === 0 || choice.has(toHex(topic)))
-    })
+  /** Unlike in 2.x, a position without a condition also needs a topic. */
+  #matches(log: LogEntry): boolean {
+    return log.topics.length >= this.pattern.topics.length && isMatch(log, this.pattern)
   }
+}
+
+interface BlockLogs {
+  readonly logs: readonly JsonObject[]
+  /** Of their data. */
+  readonly bytes: number
 }
 
 export interface LogSearch {
@@ -139,19 +153,29 @@ async function scan(
   const logs: JsonObject[] = []
   let bytes = 0
   let next = from
+  const guide = new LogGuide(criteria.pattern)
   const read = () => {
     // A development chain can go back during a pause.
     if (next > group.chain.height()) return undefined
+    const few = logsAt(context, criteria, next, guide.positionsIn(next))
+    if (few !== undefined) return few
     const block = listedBlock(context, next)
     const bloom = blockBloom(block, suite)
     index.set(next, bloom)
-    return criteria.mayMatch(bloom) ? criteria.logsOf(block) : undefined
+    return criteria.mayMatch(bloom) ? criteria.logsOf(block, block.transactions) : undefined
   }
   for (; next <= to; next++) {
-    if (turns.isOver) await turns.run(() => {})
     if (next > from && clock.nowMs() > endMs) {
       return { logs, next, limit: `query timeout exceeded (${SCAN_MS / 1000} s)` }
     }
+    const asking = guide.prepare(group, next, to)
+    if (asking !== undefined) await asking
+    const candidate = guide.skip(next)
+    if (candidate > next) {
+      next = candidate - 1
+      continue
+    }
+    if (turns.isOver) await turns.run(() => {})
     const known = index.get(next)
     if (known !== undefined && !criteria.mayMatch(known)) continue
     const found = await whenLoaded(read)
@@ -165,6 +189,22 @@ async function scan(
     if (!hasRoom && next < to) return { logs, next: next + 1, limit: BUSY }
   }
   return { logs, next }
+}
+
+/** The logs of the receipts that the index has named. `undefined` when the whole block must be read, or is cheaper. */
+function logsAt(
+  context: Context,
+  criteria: LogCriteria,
+  number: number,
+  positions: readonly number[] | undefined,
+): BlockLogs | undefined {
+  if (positions === undefined) return undefined
+  const listing = openListing(context, number)
+  if (!areFew(positions, listing.count)) return undefined
+  return criteria.logsOf(
+    listing,
+    positions.flatMap((position) => listing.atPosition(position) ?? []),
+  )
 }
 
 function exceeded(logs: number, bytes: number): string | undefined {

@@ -8,10 +8,10 @@ import { logBloom, TransactionStatus as Status, ZERO_HASH } from '@bcos-ts/proto
 import type { JsonObject, JsonValue } from '@bcos-ts/protocol/internal/json'
 import type { SimulatedCall, StateInspector } from '@bcos-ts/protocol/internal/ports'
 import { addressText, quantity } from '../views/format.ts'
+import { openListing } from './block-listing.ts'
 import type { Context, Params } from './context.ts'
 import { refusedAs } from './errors.ts'
 import { failureOf } from './failures.ts'
-import { listedBlock } from './listed-block.ts'
 import { isHeadTag, knownBlock, readFlag, readObject } from './params.ts'
 import { planBlocks, type PlannedBlock, type PlannedCall } from './planned-blocks.ts'
 import { chainIdOf, hasExtension } from './settings.ts'
@@ -37,7 +37,7 @@ export async function simulateBlocks(
   const request = readObject(given, 'simulation')
   const flag = (key: string): boolean => readFlag(request[key], key)
   const block = knownBlock(chain, tag)
-  const parent = headerView(context, listedBlock(context, block))
+  const parent = headerView(context, openListing(context, block))
   const blocks = planBlocks(request, chain, block, isHeadTag(tag) ? nextMs : 0n)
   const results = await inspector.simulateBlocks({
     block,

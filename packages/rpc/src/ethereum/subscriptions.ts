@@ -8,6 +8,7 @@ import { InvariantViolation, messageOf, whenLoaded } from '@bcos-ts/common/inter
 import type { JsonValue } from '@bcos-ts/protocol/json'
 import type { Release } from '../clients/registrations.ts'
 import type { PushTarget } from '../method.ts'
+import { listingOf } from './block-listing.ts'
 import type { Context, Params } from './context.ts'
 import { overLimit } from './errors.ts'
 import { newId, readId } from './filters.ts'
@@ -160,7 +161,8 @@ export class Subscriptions {
     if (one.next > this.#context.group.chain.height() || this.#target.isPaused) return
     const block = listedBlock(this.#context, one.next)
     one.next += 1
-    this.#push(id, one.criteria?.logsOf(block).logs ?? [headerView(this.#context, block)])
+    const logs = one.criteria?.logsOf(block, block.transactions).logs
+    this.#push(id, logs ?? [headerView(this.#context, listingOf(this.#context, block))])
   }
 
   #push(subscription: string, results: JsonValue): void {

@@ -5,6 +5,7 @@
 import type { JsonObject, JsonValue } from '@bcos-ts/protocol/internal/json'
 import type { Simulation, TracerChoice } from '@bcos-ts/protocol/internal/ports'
 import { quantity } from '../views/format.ts'
+import { openListing } from './block-listing.ts'
 import { findMined } from './blocks.ts'
 import type { Context, Methods, Params } from './context.ts'
 import { invalidParams, refused } from './errors.ts'
@@ -114,11 +115,11 @@ function positionOf(
   if (overrides.some(({ replacesStorage }) => replacesStorage === true))
     throw invalidParams('with txIndex, override slots with "stateDiff" instead of "state"')
   if (block === 0) throw refused('no transaction in genesis')
-  const { transactions } = listedBlock(context, block)
-  const position = transactions[Number(index)]?.position ?? (index === 0n ? 0 : undefined)
+  const listing = openListing(context, block)
+  const position = listing.at(Number(index))?.position ?? (index === 0n ? 0 : undefined)
   if (position !== undefined) return position
   throw refused(
-    `transaction index ${index} out of range: block ${block} has ${transactions.length} transactions`,
+    `transaction index ${index} out of range: block ${block} has ${listing.count} transactions`,
   )
 }
 

@@ -18,11 +18,11 @@ import type {
 } from '@bcos-ts/protocol/internal/ethereum'
 import type { JsonObject, JsonValue } from '@bcos-ts/protocol/internal/json'
 import { addressText, quantity } from '../views/format.ts'
+import type { BlockListing } from './block-listing.ts'
 import type { Context } from './context.ts'
 import {
-  blockBloom,
+  type BlockHead,
   effectivePrice,
-  type ListedBlock,
   type ListedTransaction,
   receiptBloom,
 } from './listed-block.ts'
@@ -43,24 +43,25 @@ export function seconds({ timestamp }: BlockHeader): string {
   return quantity(timestamp === NO_TIME ? 0n : timestamp / 1000n)
 }
 
-export function blockGasLimit({ group }: Context, { gasUsed }: ListedBlock): bigint {
+export function blockGasLimit({ group }: Context, gasUsed: bigint): bigint {
   const limit = gasLimitOf(group.chain)
   return gasUsed > limit ? gasUsed : limit
 }
 
-export function headerView(context: Context, block: ListedBlock): JsonObject {
+export function headerView(context: Context, block: BlockListing): JsonObject {
   const { header } = block
   const { suite } = context
   const sealer = header.number === 0 ? undefined : header.sealerList[Number(header.sealer)]
-  const isEmpty = block.transactions.length === 0
+  const isEmpty = block.count === 0
+  const gasUsed = block.gasUsed()
   return {
     baseFeePerGas: quantity(block.baseFee),
     difficulty: '0x0',
     extraData: '0x',
-    gasLimit: quantity(blockGasLimit(context, block)),
-    gasUsed: quantity(block.gasUsed),
+    gasLimit: quantity(blockGasLimit(context, gasUsed)),
+    gasUsed: quantity(gasUsed),
     hash: block.hash,
-    logsBloom: to0x(blockBloom(block, suite)),
+    logsBloom: to0x(block.bloom()),
     miner: sealer === undefined ? addressText(ZERO_ADDRESS) : to0x(suite.address(fromHex(sealer))),
     mixHash: to0x(ZERO_HASH),
     nonce: '0x0000000000000000',
@@ -74,15 +75,17 @@ export function headerView(context: Context, block: ListedBlock): JsonObject {
   }
 }
 
-export function blockView(context: Context, block: ListedBlock, isFull: boolean): JsonObject {
-  const size = block.transactions.reduce((sum, one) => sum + one.transaction.raw.length, 0)
+/** `transactions` are hashes or views. */
+export function blockView(
+  context: Context,
+  block: BlockListing,
+  transactions: readonly JsonValue[],
+): JsonObject {
   return {
     ...headerView(context, block),
-    size: quantity(encodeHeader(block.header).length + size),
+    size: quantity(encodeHeader(block.header).length + block.transactionBytes()),
     totalDifficulty: '0x0',
-    transactions: block.transactions.map((one) =>
-      isFull ? minedView(block, one, context.suite) : `0x${one.transaction.hashText}`,
-    ),
+    transactions,
     uncles: [],
   }
 }
@@ -181,7 +184,7 @@ export function pendingView(transaction: Transaction, suite: CryptoSuite): JsonO
   }
 }
 
-function placeView(block: ListedBlock, { index }: ListedTransaction): JsonObject {
+function placeView(block: BlockHead, { index }: ListedTransaction): JsonObject {
   return {
     blockHash: block.hash,
     blockNumber: quantity(block.header.number),
@@ -190,7 +193,7 @@ function placeView(block: ListedBlock, { index }: ListedTransaction): JsonObject
 }
 
 export function minedView(
-  block: ListedBlock,
+  block: BlockHead,
   one: ListedTransaction,
   suite: CryptoSuite,
 ): JsonObject {
@@ -202,7 +205,7 @@ export function minedView(
 }
 
 /** The log at position `at` of a receipt. */
-export function logView(block: ListedBlock, one: ListedTransaction, at: number): JsonObject {
+export function logView(block: BlockHead, one: ListedTransaction, at: number): JsonObject {
   const log = one.receipt.logs[at]!
   return {
     address: addressText(log.address),
@@ -217,7 +220,7 @@ export function logView(block: ListedBlock, one: ListedTransaction, at: number):
 }
 
 export function receiptView(
-  block: ListedBlock,
+  block: BlockHead,
   one: ListedTransaction,
   suite: CryptoSuite,
 ): JsonObject {

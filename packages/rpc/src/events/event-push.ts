@@ -1,21 +1,19 @@
 import {
-  assert,
   type BcosError,
   type Clock,
   isBcosError,
   readyOf,
   type Logger,
-  to0x,
   type Timers,
 } from '@bcos-ts/common/internal'
-import type { Block } from '@bcos-ts/protocol'
+import type { LogPattern } from '@bcos-ts/protocol/internal'
 import { EventCode } from '@bcos-ts/protocol/internal/channel'
 import { compactJson, type JsonObject } from '@bcos-ts/protocol/internal/json'
 import type { BlockStore, NodeService } from '@bcos-ts/protocol/ports'
 import { type Registrations, type Release, VALUE_BYTES } from '../clients/registrations.ts'
-import { RpcError } from '../errors.ts'
-import { logView, quantity } from '../views/format.ts'
-import { type EventRequest, isMatch, type LogPattern, parseEventRequest } from './filter.ts'
+import { type EventRequest, parseEventRequest } from './filter.ts'
+import { LogGuide } from './log-guide.ts'
+import { pushedLogs } from './pushed-logs.ts'
 
 /** Delay after a commit, so that receipts are sent first. */
 const PASS_DELAY_MS = 10
@@ -65,6 +63,7 @@ interface ActiveFilter {
   readonly filterId: string
   readonly subscriber: EventSubscriber
   readonly pattern: LogPattern
+  readonly guide: LogGuide
   /** 0 for a filter that has begun with the latest block. */
   readonly fromBlock: number
   readonly toBlock: number
@@ -72,7 +71,7 @@ interface ActiveFilter {
   nextBlock: number
   /** The client has logs of blocks before this one only. */
   sentBefore?: number
-  /** Its next block is being loaded. */
+  /** Its next block is being loaded, or the index is being asked. */
   isWaiting?: boolean
 }
 
@@ -120,7 +119,8 @@ export class EventPush {
     })
     if (typeof release === 'string') return release
     const fromBlock = request.fromBlock ?? 0
-    const filter: ActiveFilter = { filterId, pattern, subscriber, release, fromBlock, ...range }
+    const search = { pattern, guide: new LogGuide(pattern), fromBlock, ...range }
+    const filter: ActiveFilter = { filterId, subscriber, release, ...search }
     const watch = this.#watchOf(groupId, chain)
     watch.filters.add(filter)
     this.#schedulePass(watch)
@@ -169,9 +169,9 @@ export class EventPush {
   }
 
   /** Permissions may have changed, and rates recover: resumes paused filters even without a new block. */
-  resume(): void {
+  resume(delayMs: number = PASS_DELAY_MS): void {
     for (const watch of this.#watches.values()) {
-      if (hasWork(watch, watch.chain?.height() ?? -1)) this.#schedulePass(watch)
+      if (hasWork(watch, watch.chain?.height() ?? -1)) this.#schedulePass(watch, delayMs)
     }
   }
 
@@ -280,8 +280,17 @@ export class EventPush {
     if (!subscriber.mayRead(watch.groupId) || subscriber.isFull || subscriber.isOverRate)
       return true
     if (filter.isWaiting === true) return true
-    const { blocksPerPass } = this.#limitsOf(watch.groupId)
-    const last = Math.min(height, toBlock, filter.nextBlock + Math.max(1, blocksPerPass) - 1)
+    const group = this.#parts.node.group(watch.groupId)
+    const asking = group && filter.guide.prepare(group, filter.nextBlock, toBlock)
+    if (asking !== undefined) {
+      void this.#waitFor(asking, filter)
+      return true
+    }
+    const step = Math.max(1, this.#limitsOf(watch.groupId).blocksPerPass)
+    // Only whole steps are skipped, so that each push has the same blocks as without an index.
+    const empty = filter.guide.skip(filter.nextBlock) - filter.nextBlock
+    filter.nextBlock += Math.max(0, Math.ceil(empty / step) - 1) * step
+    const last = Math.min(height, toBlock, filter.nextBlock + step - 1)
     const logs: JsonObject[] = []
     const damage = this.#search(watch, filter, { last, logs })
     const push = (found: JsonObject[] | null, result: number): void => {
@@ -300,11 +309,12 @@ export class EventPush {
     return false
   }
 
-  /** An old block is being loaded, or the database server does not answer. */
-  async #continueAfter(ready: Promise<void>, filter: ActiveFilter): Promise<void> {
+  /** Pauses a filter until the index has answered, an old block is loaded, or the database server may answer again. */
+  async #waitFor(ready: Promise<void>, filter: ActiveFilter): Promise<void> {
+    filter.isWaiting = true
     await ready
     filter.isWaiting = false
-    this.resume()
+    this.resume(0)
   }
 
   /** Collects the logs up to a block. Throws when a block cannot be read. */
@@ -315,7 +325,8 @@ export class EventPush {
   ): BcosError | undefined {
     try {
       for (; filter.nextBlock <= last; filter.nextBlock++) {
-        logs.push(...matches(chain, filter.nextBlock, filter.pattern))
+        const { nextBlock, pattern, guide } = filter
+        logs.push(...pushedLogs(chain, nextBlock, pattern, guide.positionsIn(nextBlock)))
       }
       return undefined
     } catch (error) {
@@ -325,8 +336,7 @@ export class EventPush {
           ? new Promise<void>((resolve) => void this.#parts.timers.after(OUTAGE_MS, resolve))
           : readyOf(error)
       if (ready !== undefined) {
-        filter.isWaiting = true
-        void this.#continueAfter(ready, filter)
+        void this.#waitFor(ready, filter)
         return undefined
       }
       const { nextBlock: number } = filter
@@ -357,31 +367,4 @@ function waiting({ filters, groupId }: Watch, height: number): readonly EventSub
     .filter(
       (subscriber) => subscriber.isOpen && subscriber.mayRead(groupId) && !subscriber.isOverRate,
     )
-}
-
-function matches(chain: BlockStore, number: number, pattern: LogPattern): JsonObject[] {
-  const block = chain.block(number)
-  const hash = chain.hashOf(number)
-  if (block === undefined || hash === undefined) throw new RpcError('RPC_BLOCK_NUMBER_NOT_FOUND')
-  return matchesIn(block, hash, pattern)
-}
-
-function matchesIn(block: Block, hash: Uint8Array, pattern: LogPattern): JsonObject[] {
-  const found: JsonObject[] = []
-  for (const [index, receipt] of block.receipts.entries()) {
-    for (const [logIndex, log] of receipt.logs.entries()) {
-      if (!isMatch(log, pattern)) continue
-      const transaction = block.transactions[index]
-      assert(transaction !== undefined, 'a receipt belongs to a transaction')
-      found.push({
-        ...logView(log),
-        blockHash: to0x(hash),
-        blockNumber: String(block.header.number),
-        logIndex: quantity(logIndex),
-        transactionHash: `0x${transaction.hashText}`,
-        transactionIndex: quantity(index),
-      })
-    }
-  }
-  return found
 }

@@ -2,12 +2,12 @@
  * Event filters: contracts, topics and blocks (protocol/pushes §3, §4). Pure functions.
  * @module
  */
-import { isBcosError, toHex } from '@bcos-ts/common'
+import { isBcosError } from '@bcos-ts/common'
 import {
   type Address,
   GROUP_ID_MAX,
   type HashText,
-  type LogEntry,
+  type LogPattern,
 } from '@bcos-ts/protocol/internal'
 import { isJsonObject, type JsonValue } from '@bcos-ts/protocol/internal/json'
 import { RpcError } from '../errors.ts'
@@ -17,13 +17,6 @@ import { parseJson } from '../parse-json.ts'
 const TOPICS_MAX = 4
 /** Maximum number of addresses and topics per filter. Every log is compared with all of them. */
 const VALUES_MAX = 10_000
-
-/** Conditions for logs. An empty set matches everything. */
-export interface LogPattern {
-  readonly addresses: ReadonlySet<Address>
-  /** Up to four positions. */
-  readonly topics: readonly ReadonlySet<HashText>[]
-}
 
 export interface EventRequest {
   /** Chosen by the application. */
@@ -85,13 +78,4 @@ function textsOf(value: JsonValue): readonly string[] {
   const texts = values.filter((one) => typeof one === 'string')
   if (texts.length < values.length) throw new RpcError('RPC_INVALID_PARAMS')
   return texts
-}
-
-/** Whether a log matches. A missing topic does not match a condition. */
-export function isMatch(log: LogEntry, { addresses, topics }: LogPattern): boolean {
-  if (addresses.size > 0 && !addresses.has(log.address)) return false
-  return topics.every((wanted, position) => {
-    const topic = log.topics[position]
-    return wanted.size === 0 || (topic !== undefined && wanted.has(toHex(topic)))
-  })
 }

@@ -4,7 +4,7 @@
  */
 import type { LogLevel, LogRecord, PlainError } from '@bcos-ts/common/internal'
 import type { SignatureBatch, SignedBatch, Signers } from '@bcos-ts/common/internal/crypto'
-import type { NodeId } from '@bcos-ts/protocol'
+import type { LocateLogs, NodeId } from '@bcos-ts/protocol/internal'
 import type {
   ExecutionDifference,
   GroupEntrance,
@@ -53,6 +53,8 @@ export interface GroupThread {
   answer: GroupEntrance['answer']
   status: GroupEntrance['status']
   whenHeld: GroupEntrance['whenHeld']
+  /** That of the group, for the event filters, which run on the thread of the node. */
+  locateLogs: LocateLogs
   follow(node: NodeState): void
   /** Resolves when the message has been handled, or lost with its connection. */
   receive(message: P2pMessage, from: NodeId): void | Promise<void>

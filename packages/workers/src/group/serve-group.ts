@@ -160,6 +160,11 @@ class GroupServer implements GroupThread {
   readonly status: GroupEntrance['status'] = () => this.#running.entrance.status()
   readonly whenHeld: GroupEntrance['whenHeld'] = (hash, timeoutMs) =>
     this.#running.entrance.whenHeld(hash, timeoutMs)
+  readonly locateLogs: GroupThread['locateLogs'] = async (pattern, from, to) =>
+    this.#running.group.locateLogs?.(pattern, from, to) ?? {
+      lastBlock: from - 1,
+      receipts: new Uint32Array(),
+    }
   readonly connection: GroupThread['connection'] = (change, peers) => {
     if (!change.isConnected) this.#peers.drop(change.nodeId)
     this.#network.connection(change, peers)

@@ -166,6 +166,9 @@ export class WorkerGroup implements Group {
     onCommit: (listener) => this.chain.onCommit(listener),
   }
 
+  readonly locateLogs: GroupThread['locateLogs'] = (pattern, from, to) =>
+    this.#named(this.#thread.call('locateLogs', pattern, from, to))
+
   role(): NodeRole {
     const self = this.#init.node.nodeId
     const { sealers, observers } = this.chain.membership()
