@@ -15,6 +15,7 @@ import {
   indexOf,
   LEDGER,
   sourceOf,
+  TOKEN,
 } from './made-chain.ts'
 
 /** Threads run the built code. */
@@ -86,6 +87,10 @@ it('answers on its own thread as on that of the chain, also after that thread ha
   const expected = await answersOf(await indexOf(BLOCKS))
   await index.reached(3)
   expect(await answersOf(index)).toEqual(expected)
+  const ofToken = { addresses: new Set([TOKEN]), topics: [] }
+  expect(await index.locateLogs(ofToken, 0, 3)).toEqual(
+    await (await indexOf(BLOCKS)).locateLogs(ofToken, 0, 3),
+  )
   await expect(index.transactions({ sender: 'x' })).rejects.toMatchObject({
     code: 'INDEX_INVALID_FILTER',
   })

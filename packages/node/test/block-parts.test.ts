@@ -6,7 +6,7 @@ import { concatBytes, toHex } from '@bcos-ts/common'
 import { createEntryCipher } from '@bcos-ts/crypto/entry-cipher'
 import { openBlockStore } from '@bcos-ts/ledger'
 import { type Block, hashReceipt, merkleProof, verifyMerkleProof } from '@bcos-ts/protocol'
-import { merkleProofOfDigests } from '@bcos-ts/protocol/internal/codecs'
+import { merkleProofOfDigests, partsOfBlock } from '@bcos-ts/protocol/internal/codecs'
 import type { BlockStore, EngineStorage } from '@bcos-ts/protocol/ports'
 import { createLevelStorage, type LevelStorageInit } from '@bcos-ts/storage-crud/internal/level'
 import { describe, expect, it, onTestFinished } from 'vitest'
@@ -79,6 +79,9 @@ function expectParts(
   for (const outside of [-1, 0.5, transactions.length])
     expect([parts.transaction(outside), parts.receipt(outside)]).toEqual([undefined, undefined])
   expect(toHex(parts.transactionHashes())).toBe(transactions.map((one) => one.hashText).join(''))
+  const whole = partsOfBlock({ header, signatures, transactions, receipts }, suite)
+  expect(parts.transactionBytes()).toBe(whole.transactionBytes())
+  expect(parts.logBloom()).toEqual(whole.logBloom())
   const hashes = receipts.map((one) => hashReceipt(one, suite))
   expect(toHex(parts.receiptHashes())).toBe(toHex(concatBytes(...hashes)))
   for (const index of [0, 15, 16, 256, hashes.length - 1].filter((at) => at in hashes)) {

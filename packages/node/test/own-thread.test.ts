@@ -107,6 +107,12 @@ describe('a node with two groups on their own threads', () => {
     expect(await ask(['eth_getFilterChanges', filter.result])).toMatchObject([{ result: [hash] }])
   })
 
+  it('asks the index on the thread of the group for the event filters', async () => {
+    const pattern = { addresses: new Set([DAG_TRANSFER]), topics: [] }
+    const located = () => node.running.service.group(2)?.locateLogs?.(pattern, 1, 1)
+    await expect.poll(located).toEqual({ lastBlock: 1, receipts: new Uint32Array() })
+  })
+
   it('answers batches about both groups in order', async () => {
     const ask = (id: number, method: string, ...params: readonly unknown[]) => ({
       jsonrpc: '2.0',

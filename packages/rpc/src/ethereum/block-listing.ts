@@ -3,8 +3,8 @@
  * parts of the stored block. Every other block is read through `listedBlock`.
  * @module
  */
-import { assert, rangeToHex } from '@bcos-ts/common/internal'
-import type { HashText, Transaction } from '@bcos-ts/protocol'
+import { rangeToHex } from '@bcos-ts/common/internal'
+import type { HashText, Receipt, Transaction } from '@bcos-ts/protocol'
 import type { BlockParts } from '@bcos-ts/protocol/internal/codecs'
 import type { Context } from './context.ts'
 import {
@@ -60,15 +60,8 @@ export function listingOf({ suite }: Context, block: ListedBlock): BlockListing 
 function plainListing(context: Context, number: number, parts: BlockParts): BlockListing {
   const { count } = parts
   const { header, hash, baseFee } = headOf(context, number, context.group.chain.header(number))
-  const receiptAt = (position: number) => {
-    const [receipt, before] = [parts.receipt(position), parts.totalsBefore(position)]
-    assert(receipt !== undefined && before !== undefined, 'a plain block has receipts and totals')
-    const { gasUsed } = receipt
-    const cumulativeGas = BigInt(before.gas) + gasUsed
-    return { receipt, gasUsed, cumulativeGas, firstLogIndex: before.logs }
-  }
   const at = (position: number, transaction = parts.transaction(position)) =>
-    transaction && { transaction, index: position, position, ...receiptAt(position) }
+    transaction && new PlainTransaction(parts, position, transaction)
   return {
     header,
     hash,
@@ -76,7 +69,7 @@ function plainListing(context: Context, number: number, parts: BlockParts): Bloc
     count,
     at,
     atPosition: at,
-    gasUsed: () => receiptAt(count - 1).cumulativeGas,
+    gasUsed: () => gasUpTo(parts, count - 1, parts.receipt(count - 1)!),
     // The stored blooms of a national chain are not those of keccak256.
     bloom: () =>
       context.suite.name === 'standard'
@@ -89,5 +82,43 @@ function plainListing(context: Context, number: number, parts: BlockParts): Bloc
       )
     },
     transactionBytes: () => parts.transactionBytes(),
+  }
+}
+
+/** The gas of the receipts of a plain block up to this one, which is at `position`. */
+function gasUpTo(parts: BlockParts, position: number, { gasUsed }: Receipt): bigint {
+  return BigInt(parts.totalsBefore(position)!.gas) + gasUsed
+}
+
+/** A transaction of a plain block. Its receipt is in another piece of the block, and is read only for a view that shows it. */
+class PlainTransaction implements ListedTransaction {
+  readonly transaction: Transaction
+  readonly index: number
+  readonly position: number
+  readonly #parts: BlockParts
+  #receipt: Receipt | undefined
+  #firstLogIndex: number | undefined
+
+  constructor(parts: BlockParts, position: number, transaction: Transaction) {
+    this.#parts = parts
+    this.index = position
+    this.position = position
+    this.transaction = transaction
+  }
+
+  get receipt(): Receipt {
+    return (this.#receipt ??= this.#parts.receipt(this.position)!)
+  }
+
+  get gasUsed(): bigint {
+    return this.receipt.gasUsed
+  }
+
+  get cumulativeGas(): bigint {
+    return gasUpTo(this.#parts, this.position, this.receipt)
+  }
+
+  get firstLogIndex(): number {
+    return (this.#firstLogIndex ??= this.#parts.totalsBefore(this.position)!.logs)
   }
 }

@@ -134,11 +134,12 @@ export async function withSenders(
  * above the limit of work has not run, and pays no tip.
  */
 export function effectivePrice(
-  { transaction: { ethereum }, receipt }: Pick<ListedTransaction, 'transaction' | 'receipt'>,
+  one: Pick<ListedTransaction, 'transaction' | 'receipt'>,
   baseFee: bigint,
 ): bigint {
+  const { ethereum } = one.transaction
   if (ethereum === undefined || baseFee === 0n) return baseFee
-  if (receipt.status === TransactionStatus.gasOverflow) return baseFee
+  if (one.receipt.status === TransactionStatus.gasOverflow) return baseFee
   const price = baseFee + ethereum.maxPriorityFeePerGas
   return price < ethereum.maxFeePerGas ? price : ethereum.maxFeePerGas
 }

@@ -2,7 +2,7 @@
  * Blocks, transactions, receipts and logs in Ethereum's JSON (protocol/ethereum-rpc §2).
  * @module
  */
-import { bytesToBigInt, fromHex, to0x } from '@bcos-ts/common'
+import { fromHex, rangeToHex, to0x } from '@bcos-ts/common/internal'
 import {
   type BlockHeader,
   type CryptoSuite,
@@ -37,6 +37,11 @@ const NO_TIME = 2n ** 63n - 1n
 /** 32 bytes. */
 export function word(value: bigint): string {
   return `0x${value.toString(16).padStart(64, '0')}`
+}
+
+/** The number in the 32 bytes from `at` on. */
+function quantityOfWord(bytes: Uint8Array, at: number): string {
+  return `0x${rangeToHex(bytes, at, at + 32).replace(/^0{1,63}/, '')}`
 }
 
 export function seconds({ timestamp }: BlockHeader): string {
@@ -147,31 +152,34 @@ export function typedMembers(
   }
 }
 
-function transactionView(transaction: Transaction, suite: CryptoSuite, price: bigint): JsonObject {
+/** A new object, to which the caller adds the place. A block has thousands, and a spread would cost more than their members. */
+function transactionView(
+  transaction: Transaction,
+  suite: CryptoSuite,
+  price: bigint,
+): Record<string, JsonValue | undefined> {
   const { ethereum, to } = transaction
   // Libraries refuse half of the values of s that SM2 gives.
   const signature = suite.name === 'standard' ? transaction.signature : new Uint8Array(65)
   const yParity = signature[64] ?? 0
-  return {
+  const view: Record<string, JsonValue | undefined> = {
     from: addressText(transaction.sender(suite) ?? ZERO_ADDRESS),
     gas: quantity(transaction.gas),
     hash: `0x${transaction.hashText}`,
     input: to0x(transaction.data),
-    r: quantity(bytesToBigInt(signature, 0, 32)),
-    s: quantity(bytesToBigInt(signature, 32, 64)),
+    r: quantityOfWord(signature, 0),
+    s: quantityOfWord(signature, 32),
     to: to === undefined ? null : addressText(to),
     value: quantity(transaction.value),
-    ...(ethereum === undefined
-      ? {
-          // ethers refuses a nonce above 2^53.
-          bcosNonce: quantity(transaction.nonce),
-          gasPrice: quantity(price),
-          nonce: '0x0',
-          type: '0x0',
-          v: quantity(27 + yParity),
-        }
-      : typedMembers(ethereum, yParity, price)),
   }
+  if (ethereum !== undefined) return Object.assign(view, typedMembers(ethereum, yParity, price))
+  // ethers refuses a nonce above 2^53.
+  view['bcosNonce'] = quantity(transaction.nonce)
+  view['gasPrice'] = quantity(price)
+  view['nonce'] = '0x0'
+  view['type'] = '0x0'
+  view['v'] = quantity(27 + yParity)
+  return view
 }
 
 export function pendingView(transaction: Transaction, suite: CryptoSuite): JsonObject {
@@ -184,24 +192,17 @@ export function pendingView(transaction: Transaction, suite: CryptoSuite): JsonO
   }
 }
 
-function placeView(block: BlockHead, { index }: ListedTransaction): JsonObject {
-  return {
-    blockHash: block.hash,
-    blockNumber: quantity(block.header.number),
-    transactionIndex: quantity(index),
-  }
-}
-
 export function minedView(
   block: BlockHead,
   one: ListedTransaction,
   suite: CryptoSuite,
 ): JsonObject {
-  return {
-    ...transactionView(one.transaction, suite, effectivePrice(one, block.baseFee)),
-    ...placeView(block, one),
-    blockTimestamp: seconds(block.header),
-  }
+  const view = transactionView(one.transaction, suite, effectivePrice(one, block.baseFee))
+  view['blockHash'] = block.hash
+  view['blockNumber'] = quantity(block.header.number)
+  view['transactionIndex'] = quantity(one.index)
+  view['blockTimestamp'] = seconds(block.header)
+  return view
 }
 
 /** The log at position `at` of a receipt. */
@@ -209,7 +210,9 @@ export function logView(block: BlockHead, one: ListedTransaction, at: number): J
   const log = one.receipt.logs[at]!
   return {
     address: addressText(log.address),
-    ...placeView(block, one),
+    blockHash: block.hash,
+    blockNumber: quantity(block.header.number),
+    transactionIndex: quantity(one.index),
     blockTimestamp: seconds(block.header),
     data: to0x(log.data),
     logIndex: quantity(one.firstLogIndex + at),
@@ -229,7 +232,9 @@ export function receiptView(
   const isCreated =
     to === undefined && receipt.status === 0 && receipt.contractAddress !== ZERO_ADDRESS
   return {
-    ...placeView(block, one),
+    blockHash: block.hash,
+    blockNumber: quantity(block.header.number),
+    transactionIndex: quantity(one.index),
     contractAddress: isCreated ? addressText(receipt.contractAddress) : null,
     cumulativeGasUsed: quantity(one.cumulativeGas),
     effectiveGasPrice: quantity(effectivePrice(one, block.baseFee)),
