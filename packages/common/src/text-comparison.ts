@@ -17,6 +17,8 @@ interface Decimal {
 }
 
 const DECIMAL = /^([+-]?)(?=\.?\d)(\d*)(?:\.(\d*))?(?:e([+-]?\d+))?$/i
+/** A number holds these exactly. */
+const SHORT_INTEGER = /^-?\d{1,15}$/
 /** Full-width digits, signs and points, as characters or as their UTF-8. */
 const FULL_WIDTH = /[＋-９]|\xef\xbc[\x8b-\x99]/g
 
@@ -36,6 +38,7 @@ function decimalOf(text: string): Decimal | undefined {
 /** Negative, zero or positive. `NaN` if the texts differ and one of them is no number. */
 function orderOf(first: string, second: string): number {
   if (first === second) return 0
+  if (SHORT_INTEGER.test(first) && SHORT_INTEGER.test(second)) return Number(first) - Number(second)
   const [a, b] = [decimalOf(first), decimalOf(second)]
   if (a === undefined || b === undefined) return Number.NaN
   if (a.sign !== b.sign) return a.sign - b.sign
@@ -53,5 +56,6 @@ export function meetsComparison(
   if (operation === 'eq') return stored === value
   if (operation === 'ne') return stored !== value
   const order = orderOf(stored, value)
-  return { gt: order > 0, ge: order >= 0, lt: order < 0, le: order <= 0 }[operation]
+  if (order === 0) return operation === 'ge' || operation === 'le'
+  return operation === 'gt' || operation === 'ge' ? order > 0 : order < 0
 }

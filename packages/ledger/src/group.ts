@@ -48,6 +48,7 @@ export interface GroupInit {
   readonly backup?: GroupService['backup']
   readonly timesOf?: GroupService['timesOf']
   readonly rowsOf?: GroupService['rowsOf']
+  readonly rowsOfKey?: GroupService['rowsOfKey']
   readonly inspector?: GroupService['inspector']
   /** The index of transactions and events by address and time. Started last and stopped first. */
   readonly index?: (ChainIndex & Pick<GroupService, 'locateLogs'> & Startable) | undefined
@@ -145,6 +146,7 @@ export function createGroup(init: GroupInit): Group {
     ...(init.backup !== undefined && { backup: init.backup }),
     ...(init.timesOf !== undefined && { timesOf: init.timesOf }),
     ...(init.rowsOf !== undefined && { rowsOf: init.rowsOf }),
+    ...(init.rowsOfKey !== undefined && { rowsOfKey: init.rowsOfKey }),
     ...(init.inspector !== undefined && { inspector: init.inspector }),
     ...(init.index !== undefined && { index: init.index, locateLogs: init.index.locateLogs }),
     segments: (blockNumber) => {

@@ -158,6 +158,22 @@ export const getTableRows = {
   mayBeNull: true,
 } as const
 
+/** What {@link findTableRows} looks for. With `isWrite`, the answer ends with the first row that the chain would misread. */
+export const ROW_SEARCH = {
+  keyField: 'string',
+  comparisons: [{ field: 'string', operation: 'string', value: 'string' }],
+  isWrite: 'boolean',
+  'count?': 'integer',
+} as const
+
+/** The first rows that meet a {@link ROW_SEARCH}, by table and key. Null for too many: the client then reads the key in pages. */
+export const findTableRows = {
+  name: 'findTableRows',
+  params: ['string', 'string', 'object'],
+  result: [{ '*': 'string' }],
+  mayBeNull: true,
+} as const
+
 /** Takes a signed transaction, and answers its hash once enough sealers have it. */
 export const sendRawTransactionAndHold = {
   name: 'sendRawTransactionAndHold',

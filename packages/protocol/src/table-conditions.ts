@@ -3,6 +3,7 @@
  * the first. Programs and the console get a refusal for each difference, or compare the stored values themselves.
  * @module
  */
+import { meetsComparison } from '@bcos-ts/common/internal'
 import { InvalidConditionError } from './errors.ts'
 import type { VersionRules } from './version.ts'
 
@@ -214,6 +215,15 @@ export function rowCheck(
       `would misread the stored value ${shown(doubt[1])}, because ranges need plain whole numbers of 64 bits; ${doubt[1] === '' ? 'leave 0 out of the range, ' : ''}correct that row, exclude it by another field, or filter the rows yourself`,
     )
   }
+}
+
+/** Tells whether a row counts: for a write as in {@link rowCheck}, and for a selection as a person reads its values. */
+export function rowTest(
+  comparisons: readonly Comparison[],
+  isWrite: boolean,
+): ReturnType<typeof rowCheck> {
+  if (isWrite) return rowCheck(comparisons)
+  return (valueOf) => comparisons.every((one) => meetsComparison(valueOf(one.field), one))
 }
 
 function isMisread(

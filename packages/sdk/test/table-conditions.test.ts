@@ -3,10 +3,10 @@ import { decodeAbi, encodeAbi } from '@bcos-ts/protocol/abi'
 import { expect, it, vi } from 'vitest'
 import { generateAccount, NativeAddress, type TableCondition, Tables } from '../src/index.ts'
 import { NativeContract } from '../src/services/native-contract.ts'
-import { setup } from './support.ts'
+import { atEnd, setup } from './support.ts'
 
 async function shop() {
-  const { client } = await setup()
+  const { client, group } = await setup()
   const account = generateAccount(await client.suite())
   const tables = new Tables(client, account)
   await tables.create('t', 'name', ['type_', 'price', 'limit'])
@@ -18,7 +18,7 @@ async function shop() {
     await tables.insert('t', 'k', { type_: price, price, limit })
   const prices = async (...args: [TableCondition?, { offset?: number; count: number }?]) =>
     (await tables.select('t', 'k', ...args)).map((row) => row['price'])
-  return { client, account, tables, prices }
+  return { client, group, account, tables, prices }
 }
 
 it('sends no condition that the contract would drop or compare wrongly', async () => {
@@ -73,7 +73,8 @@ it('selects every stored number of a range, whatever else is stored', async () =
 it.each([false, true])(
   'selects a range from many pages; a row is removed meanwhile: %s',
   async (isRemoved) => {
-    const { client, tables, prices } = await shop()
+    const { client, group, tables, prices } = await shop()
+    vi.spyOn(group.group, 'rowsOfKey').mockReturnValue(undefined as never)
     const stored = Array.from({ length: 4500 }, (_, at) => ({ name: 'k', price: `${at}.5` }))
     const description = await tables.desc('t')
     vi.spyOn(tables, 'desc').mockResolvedValue(description)
@@ -88,6 +89,76 @@ it.each([false, true])(
     expect(await prices({ price: { gt: '10' } })).toEqual(expected)
   },
 )
+
+it('gets the same rows and refusals from the node as from the pages of a key', async () => {
+  const { client, account, tables } = await shop()
+  const stored = [
+    '',
+    'none',
+    '12 kg',
+    '05',
+    '-0',
+    '-7',
+    '１２',
+    '\u00a06',
+    '18446744073709551616',
+    '4',
+  ]
+  for (const [at, price] of stored.entries())
+    await tables.insert('t', 'k', { price, limit: at % 2 === 0 ? '甲' : 'a' })
+  await tables.insert('t', 'k', { limit: 'a' })
+  await tables.remove('t', 'k', { price: { eq: '3' } })
+  const paging = new Tables(client, account)
+  const request = client.request.bind(client)
+  const asks = vi.spyOn(client, 'request')
+  // A C++ node does not know the method.
+  asks.mockImplementation((method, ...params) =>
+    request(method === 'findTableRows' ? 'unknown' : method, ...params),
+  )
+  await paging.select('t', 'k', { price: { gt: '0' } })
+  asks.mockReset()
+  const write = vi.spyOn(NativeContract.prototype, 'write')
+  write.mockRejectedValue(new Error('it is sent'))
+  atEnd(() => write.mockRestore())
+  const ranges = [{ gt: '4' }, { le: '0' }, { ge: '5', le: '5' }, { gt: '-8', lt: '6' }]
+  const conditions = ranges.flatMap((price): TableCondition[] => [
+    { price },
+    { price, limit: { eq: '甲' } },
+    { price, limit: { ne: 'b' } },
+  ])
+  const outcomesOf = (one: Tables) =>
+    Promise.all(
+      conditions.flatMap((where) =>
+        [undefined, { count: 0 }, { count: 1 }, { offset: 1, count: 2 }].flatMap((range) => [
+          one.select('t', 'k', where, range),
+          one.remove('t', 'k', where, range).catch(({ message }: Error) => message),
+        ]),
+      ),
+    )
+  const count = (name: string) => asks.mock.calls.filter(([method]) => method === name).length
+  const expected = await outcomesOf(paging)
+  const calls = count('call')
+  expect(count('findTableRows')).toBe(0)
+  expect(await outcomesOf(tables)).toEqual(expected)
+  // Only the calls for the fields of the table remain.
+  expect([count('findTableRows'), count('call') - calls]).toEqual([
+    expected.length,
+    expected.length,
+  ])
+})
+
+it('leaves a search to the client when it is too long, and refuses a malformed one', async () => {
+  const { client } = await shop()
+  const find = (operation: string, value: string) =>
+    client.request('findTableRows', 't', 'k', {
+      keyField: 'name',
+      isWrite: false,
+      comparisons: [{ field: 'price', operation, value }],
+    })
+  expect(await find('lt', '4')).toMatchObject([{ price: '3' }])
+  expect(await find('lt', '4'.repeat(5000))).toBeNull()
+  await expect(find('like', '4')).rejects.toMatchObject({ details: { rpcCode: -32_602 } })
+})
 
 it('refuses a write whose range the chain would misread', async () => {
   const { tables, prices } = await shop()

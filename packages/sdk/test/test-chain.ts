@@ -52,6 +52,7 @@ export async function testGroup(suiteName: SuiteName = 'standard', id = 1): Prom
     chain: store,
     executor,
     storage,
+    rowsOfKey: (table, key) => storage.select(table, key),
     pool: ({ admission }) =>
       createTxPool(
         { chainId: 1, groupId: id },

@@ -75,6 +75,7 @@ async function wireGroup(context: GroupContext, resources: Startable[]): Promise
     timesOf: (hash) => times.of(hash),
     backup: (since) => backups.read(since),
     rowsOf: data.rowsOf,
+    rowsOfKey: (table, key) => storage.select(table, key),
     index: openIndex(context, { chain, storage }),
     storage: { stop: () => stopAll(resources) },
     stopLimit: stopLimitOf(context),

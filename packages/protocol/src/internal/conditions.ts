@@ -16,5 +16,6 @@ export {
   OPERATIONS,
   refuseReplacement,
   rowCheck,
+  rowTest,
   withComparison,
 } from '../table-conditions.ts'

@@ -12,7 +12,7 @@ import type { GroupEntrance } from './group-entrance.ts'
 import type { P2pNetwork } from './network.ts'
 import type { StateInspector } from './state-inspector.ts'
 import type { Synchronizer } from './synchronizer.ts'
-import type { RowsOfKey } from './table-storage.ts'
+import type { RowsOfKey, StoredRow } from './table-storage.ts'
 import type { TxPool } from './tx-pool.ts'
 
 /** A running group, for its JSON-RPC methods. Other code uses its {@link GroupEntrance}, which also works across threads. */
@@ -58,6 +58,8 @@ export interface GroupService {
    * it.
    */
   rowsOf?(table: string, from: ByteText): AsyncIterable<RowsOfKey> | undefined
+  /** The rows of a key after the last block, also removed ones. It can change in any release. */
+  rowsOfKey?(table: string, key: ByteText): readonly StoredRow[]
   /**
    * Which transactions of a block can run at the same time: see `BlockExecutor.segments`. `undefined` without this block.
    */

@@ -9,6 +9,7 @@ import { getContractVersions } from './contract-versions.ts'
 import * as documents from './documents.ts'
 import * as execution from './execution.ts'
 import { getExtensions } from './extensions.ts'
+import { findTableRows } from './find-rows.ts'
 import * as groups from './groups.ts'
 import { indexMethods } from './index-queries.ts'
 import * as node from './node.ts'
@@ -41,6 +42,7 @@ const TABLE: Readonly<Record<string, BuiltInMethod>> = {
     method: documents.checkDocuments,
   },
   erasePeers: { access: 'management', target: 'node', method: peers.erasePeers },
+  findTableRows: { access: 'read', target: 'group', method: findTableRows },
   generateGroup: { access: 'management', target: 'node', method: groups.generateGroup },
   getBalance: { access: 'read', web: 'none', target: 'group', method: chain.getBalance },
   getBatchReceiptsByBlockHashAndRange: {

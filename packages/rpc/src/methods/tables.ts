@@ -86,7 +86,7 @@ async function readPage(
   return { rows, next: null }
 }
 
-function rowView({ fields }: StoredRow): Record<string, string> {
+export function rowView({ fields }: StoredRow): Record<string, string> {
   return Object.fromEntries(
     [...fields].map(([name, value]) => [textToUtf8(name), textToUtf8(value)]),
   )

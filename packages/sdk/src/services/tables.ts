@@ -1,16 +1,18 @@
-import { meetsComparison } from '@bcos-ts/common/internal'
+import { isBcosError } from '@bcos-ts/common/internal'
 import { decodeAbi } from '@bcos-ts/protocol/abi'
 import { resultCodeMessage, type VersionRules, versionRules } from '@bcos-ts/protocol/internal'
 import {
   assertCondition,
   type Comparison,
   isOrder,
-  rowCheck,
+  rowTest,
 } from '@bcos-ts/protocol/internal/conditions'
+import * as declared from '@bcos-ts/protocol/internal/methods'
 import type { SigningAccount } from '../account.ts'
+import { ask } from '../client/ask.ts'
 import type { Client } from '../client/client.ts'
 import { codeOf, reasonOf } from '../client/failure.ts'
-import { TableError, TransactionFailedError } from '../errors.ts'
+import { type RpcError, TableError, TransactionFailedError } from '../errors.ts'
 import { readJson } from '../json/read.ts'
 import type { TransactionReceipt } from '../receipt.ts'
 import { NativeAddress, NativeContract, type NativeResult } from './native-contract.ts'
@@ -48,9 +50,16 @@ const PAGE = 2000
 /** Rows that a page repeats, to show that they have not moved. */
 const OVERLAP = 20
 
-interface Search {
+const METHOD_NOT_FOUND = -32_601
+
+/** Comparisons of value fields that contain a range. */
+interface RangeOfTable {
+  readonly keyField: string
   readonly comparisons: readonly Comparison[]
-  readonly matches: (row: TableRow) => boolean
+}
+
+interface Search extends RangeOfTable {
+  readonly isWrite: boolean
   readonly end: number
 }
 
@@ -73,8 +82,10 @@ export class Tables {
   readonly #crud: NativeContract
   readonly #checksRows: boolean
   #version: string | undefined
+  /** Whether the node may know `findTableRows`. C++ nodes do not. */
+  #asksNode = true
 
-  /** For a range, the rows of the key are read. With `checksRows: false` the chain compares, and misses all but whole numbers. */
+  /** For a range, the node or this class checks the rows of the key. With `checksRows: false` the chain compares, and misses all but whole numbers. */
   constructor(
     client: Client,
     account: SigningAccount,
@@ -145,9 +156,7 @@ export class Tables {
     const { json, comparisons, start, end } = readCondition(where, range, false)
     const own = await this.#comparedHere(name, key, comparisons)
     if (own === undefined) return this.#select(name, key, json)
-    const matches = (row: TableRow) =>
-      own.every((one) => meetsComparison(valueOf(row, one.field), one))
-    return (await this.#find(name, key, { comparisons: own, matches, end })).slice(start)
+    return (await this.#find(name, key, { ...own, isWrite: false, end })).slice(start)
   }
 
   /** The text to send. Throws `PROTOCOL_INVALID_CONDITION` if the chain would misread a stored value. */
@@ -159,10 +168,7 @@ export class Tables {
   ): Promise<string> {
     const { json, comparisons, end } = readCondition(where, range, true)
     const own = await this.#comparedHere(name, key, comparisons)
-    if (own === undefined) return json
-    const check = rowCheck(own)
-    const matches = (row: TableRow) => check((field) => valueOf(row, field))
-    await this.#find(name, key, { comparisons: own, matches, end })
+    if (own !== undefined) await this.#find(name, key, { ...own, isWrite: true, end })
     return json
   }
 
@@ -174,31 +180,37 @@ export class Tables {
     name: string,
     key: string,
     comparisons: readonly Comparison[],
-  ): Promise<readonly Comparison[] | undefined> {
+  ): Promise<RangeOfTable | undefined> {
     const table = comparisons.length === 0 ? undefined : await this.desc(name)
     if (table === undefined) return undefined
     const hasNe = comparisons.some(({ operation }) => operation === 'ne')
     assertCondition(comparisons, { ...table, key }, hasNe ? await this.#rules() : undefined)
     const ofValues = comparisons.filter(({ field }) => field !== table.keyField)
-    return this.#checksRows && ofValues.some(isOrder) ? ofValues : undefined
+    if (!this.#checksRows || !ofValues.some(isOrder)) return undefined
+    return { keyField: table.keyField, comparisons: ofValues }
   }
 
-  /** Reads the rows of a key until `end` of them have matched. The contract applies only the equalities. */
-  async #find(
-    name: string,
-    key: string,
-    { comparisons, matches, end }: Search,
-  ): Promise<TableRow[]> {
+  /** Reads the rows of a key until `end` of them have matched. */
+  async #find(name: string, key: string, search: Search): Promise<TableRow[]> {
+    const { comparisons, isWrite, end } = search
+    const test = rowTest(comparisons, isWrite)
+    const found: TableRow[] = []
+    const take = (rows: readonly TableRow[]): void => {
+      for (const row of rows)
+        if (found.length < end && test((field) => valueOf(row, field))) found.push(row)
+    }
+    const ofNode = await this.#foundByNode(name, key, search)
+    if (ofNode !== null) {
+      take(ofNode)
+      return found
+    }
+    // The contract applies only the equalities.
     const equal = comparisons.filter(({ field }) =>
       comparisons.every((one) => one.field !== field || one.operation === 'eq'),
     )
     const where = Object.fromEntries(equal.map(({ field, value }) => [field, { eq: value }]))
     const read = (range?: RowRange) =>
       this.#select(name, key, readCondition(where, range, false).json)
-    const found: TableRow[] = []
-    const take = (rows: readonly TableRow[]): void => {
-      for (const row of rows) if (found.length < end && matches(row)) found.push(row)
-    }
     let page = await read({ count: PAGE })
     take(page)
     for (let offset = 0; page.length === PAGE && found.length < end;) {
@@ -214,6 +226,24 @@ export class Tables {
       take(page.slice(OVERLAP))
     }
     return found
+  }
+
+  /** The rows that count, as the node has compared them. `null` when it does not, for whatever reason it gives. */
+  async #foundByNode(
+    name: string,
+    key: string,
+    { end, ...search }: Search,
+  ): Promise<readonly TableRow[] | null> {
+    if (!this.#asksNode) return null
+    const comparisons = search.comparisons.map((one) => ({ ...one }))
+    const asked = { ...search, comparisons, count: Number.isSafeInteger(end) ? end : null }
+    try {
+      return await ask(this.#crud.client, declared.findTableRows, name, key, asked)
+    } catch (error) {
+      if (!isBcosError<RpcError>(error, 'SDK_RPC_ERROR')) throw error
+      if (error.details.rpcCode === METHOD_NOT_FOUND) this.#asksNode = false
+      return null
+    }
   }
 
   /** `undefined` for a version that this release does not know. */
