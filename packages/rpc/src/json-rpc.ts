@@ -62,6 +62,7 @@ export class JsonRpc {
   readonly #batchMax: number
   readonly #metrics: ClientMetrics
   readonly #ethereum: EthereumMethods
+  readonly #turns: Turns
   readonly #router: Router
   readonly #runner: Runner
   readonly #intake: Intake
@@ -71,7 +72,7 @@ export class JsonRpc {
   constructor(services: RpcServices, logger: Logger, options: JsonRpcOptions = {}) {
     const registrations = (this.registrations = new Registrations())
     const { clock = systemClock, ethereum = {}, methods = {} } = options
-    const turns = new Turns(clock)
+    const turns = (this.#turns = new Turns(clock))
     this.#services = services
     this.#batchMax = options.batchMax ?? BATCH_MAX
     this.#metrics = clientMetrics(options.metrics)
@@ -303,6 +304,7 @@ export class JsonRpc {
     const { isManagementOff = false } = this.#services
     return {
       caller,
+      turns: this.#turns,
       submit: this.#intake.submit,
       entranceOf: this.#entranceOf,
       forwardedFor: this.#forwardedFor,

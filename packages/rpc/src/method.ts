@@ -17,6 +17,7 @@ import type {
   NodeService,
 } from '@bcos-ts/protocol/internal/ports'
 import { RpcError } from './errors.ts'
+import type { Turns } from './turns.ts'
 
 /** Shared parts of the methods. */
 export interface RpcServices {
@@ -87,6 +88,7 @@ export interface PushTarget extends Pick<Timers, 'after'> {
 
 export interface Call extends RpcServices {
   readonly caller: RpcCaller
+  readonly turns: Turns
   /** Passes a transaction to its pool. Resolves with its hash. */
   readonly submit: (request: SubmissionRequest) => Promise<string>
   readonly entranceOf: (group: GroupService) => GroupEntrance

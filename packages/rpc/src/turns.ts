@@ -1,14 +1,23 @@
-import { setImmediate } from 'node:timers/promises'
+import { setImmediate, setTimeout } from 'node:timers/promises'
 import { type Clock, SteadyClock } from '@bcos-ts/common/internal'
+import type { GroupService } from '@bcos-ts/protocol/ports'
 
 /** Maximum time of requests before other work continues. Consensus shares this thread. */
 const TURN_MS = 5
+/** Work on an old block that takes longer than this is followed by a rest. */
+const LONG_MS = 2
+/** The rest is so many times as long as the work, whose answer is still to be encoded, sent and collected as garbage. */
+const REST_FACTOR = 6
+const REST_MS_MAX = 200
+/** Clients that follow the chain read the latest blocks, and must keep up with it. */
+const FOLLOWED_BLOCKS = 16
 
 /** Runs requests one after the other, with pauses for other work. */
 export class Turns {
   readonly #clock: Clock
   #startedAtMs = Number.NEGATIVE_INFINITY
   #pause: Promise<void> | undefined
+  #rest: Promise<void> | undefined
 
   constructor(clock: Clock) {
     // A clock that is set back must not extend a turn.
@@ -28,6 +37,29 @@ export class Turns {
       await this.#pause
     }
     return work()
+  }
+
+  /**
+   * Runs work on a whole block, which cannot pause. A commit needs this thread many times, and would wait for such work each
+   * time. So while transactions wait, the readers of old blocks rest after each.
+   */
+  async runOnBlock<T>(
+    { chain, pool }: Pick<GroupService, 'chain' | 'pool'>,
+    number: number,
+    work: () => T | Promise<T>,
+  ): Promise<T> {
+    if (number > chain.height() - FOLLOWED_BLOCKS) return this.run(work)
+    while (this.#rest !== undefined || this.isOver) await (this.#rest ?? this.run(() => {}))
+    const startMs = this.#clock.nowMs()
+    const result = work()
+    const ms = this.#clock.nowMs() - startMs
+    if (ms > LONG_MS && pool.size() > 0) this.#rest = this.#restFor(REST_FACTOR * ms)
+    return result
+  }
+
+  async #restFor(ms: number): Promise<void> {
+    await setTimeout(Math.min(ms, REST_MS_MAX))
+    this.#rest = undefined
   }
 
   async #pauseOnce(): Promise<void> {

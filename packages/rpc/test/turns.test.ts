@@ -3,6 +3,7 @@ import { ChannelType } from '@bcos-ts/protocol/channel'
 import type { CallResult } from '@bcos-ts/protocol/internal/ports'
 import { describe, expect, it } from 'vitest'
 import { JsonRpc } from '../src/json-rpc.ts'
+import { Turns } from '../src/turns.ts'
 import { channelNodes } from './channel.ts'
 import { HTTP_CALLER } from './rpc.ts'
 import { suite, TestService } from './service.ts'
@@ -107,5 +108,24 @@ describe('many requests', () => {
       client?.send({ type: ChannelType.rpc, seq: '1'.repeat(32), result: 0, text })
     }
     expect(client?.isClosed).toBe(true)
+  })
+})
+
+describe('work on a whole block', () => {
+  it.each([
+    ['waits after that on an old one while transactions wait', 100, 1, true],
+    ['does not wait on an idle chain', 100, 0, false],
+    ['does not wait for a client that follows the chain', 419, 1, false],
+  ])('%s', async (_, number, waiting, hasRest) => {
+    let nowMs = 0
+    const turns = new Turns({ nowMs: () => nowMs })
+    const group = new TestService().group(1)!
+    group.pool.size = () => waiting
+    await turns.runOnBlock(group, 100, () => (nowMs += 3))
+    // The turn is not over, so work that need not rest starts at once.
+    let isStarted = false
+    const next = turns.runOnBlock(group, number, () => (isStarted = true))
+    expect(isStarted).toBe(!hasRest)
+    await next
   })
 })

@@ -9,7 +9,13 @@ import { quantity } from '../views/format.ts'
 import { listingOf, openListing } from './block-listing.ts'
 import type { Context, EthereumMethod, Methods, Params } from './context.ts'
 import { refused } from './errors.ts'
-import { type BlockHead, listedBlock, type ListedTransaction, withSenders } from './listed-block.ts'
+import {
+  type BlockHead,
+  type ListedBlock,
+  listedBlock,
+  type ListedTransaction,
+  withSenders,
+} from './listed-block.ts'
 import { findBlock, isHeadTag, readFlag, readHash, readQuantity } from './params.ts'
 import { isListedPending } from './pool.ts'
 import { blockView, minedView, pendingView, receiptView } from './views.ts'
@@ -64,15 +70,28 @@ function minedOrWaiting({ group: { chain, pool } }: Context, hash: HashText) {
   }
 }
 
-const block: BlockReader = async (context, number, full) => {
+/** Decodes a block, recovers its senders and builds its view, with pauses for the chain in between. */
+async function viewOfWhole(
+  context: Context,
+  number: number,
+  view: (block: ListedBlock) => JsonValue,
+): Promise<JsonValue> {
+  const { turns, group } = context
+  const found = await turns.runOnBlock(group, number, () => listedBlock(context, number))
+  await withSenders(context, found)
+  return turns.runOnBlock(group, number, () => view(found))
+}
+
+const block: BlockReader = (context, number, full) => {
   if (!readFlag(full, 'second parameter')) {
     const listing = openListing(context, number)
     const hashes = listing.hashes().map((hash) => `0x${hash}`)
     return blockView(context, listing, hashes)
   }
-  const found = await withSenders(context, listedBlock(context, number))
-  const views = found.transactions.map((one) => minedView(found, one, context.suite))
-  return blockView(context, listingOf(context, found), views)
+  return viewOfWhole(context, number, (found) => {
+    const views = found.transactions.map((one) => minedView(found, one, context.suite))
+    return blockView(context, listingOf(context, found), views)
+  })
 }
 
 const count: BlockReader = (context, number) => quantity(openListing(context, number).count)
@@ -124,10 +143,11 @@ export const blockMethods: Methods = {
   eth_getBlockReceipts: {
     access: 'read',
     target: 'group',
-    run: byNumber(async (context, number) => {
-      const found = await withSenders(context, listedBlock(context, number))
-      return found.transactions.map((one) => receiptView(found, one, context.suite))
-    }),
+    run: byNumber((context, number) =>
+      viewOfWhole(context, number, (found) =>
+        found.transactions.map((one) => receiptView(found, one, context.suite)),
+      ),
+    ),
   },
   eth_getTransactionByHash: {
     access: 'read',

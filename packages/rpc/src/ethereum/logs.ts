@@ -154,16 +154,17 @@ async function scan(
   let bytes = 0
   let next = from
   const guide = new LogGuide(criteria.pattern)
-  const read = () => {
+  const readFew = () => logsAt(context, criteria, next, guide.positionsIn(next))
+  const readWhole = () => {
     // A development chain can go back during a pause.
     if (next > group.chain.height()) return undefined
-    const few = logsAt(context, criteria, next, guide.positionsIn(next))
-    if (few !== undefined) return few
     const block = listedBlock(context, next)
     const bloom = blockBloom(block, suite)
     index.set(next, bloom)
     return criteria.mayMatch(bloom) ? criteria.logsOf(block, block.transactions) : undefined
   }
+  const read = async () =>
+    (await whenLoaded(readFew)) ?? turns.runOnBlock(group, next, () => whenLoaded(readWhole))
   for (; next <= to; next++) {
     if (next > from && clock.nowMs() > endMs) {
       return { logs, next, limit: `query timeout exceeded (${SCAN_MS / 1000} s)` }
@@ -178,7 +179,7 @@ async function scan(
     if (turns.isOver) await turns.run(() => {})
     const known = index.get(next)
     if (known !== undefined && !criteria.mayMatch(known)) continue
-    const found = await whenLoaded(read)
+    const found = await read()
     if (found === undefined) continue
     bytes += found.bytes
     const limit = next > from ? exceeded(logs.length + found.logs.length, bytes) : undefined

@@ -1,5 +1,5 @@
 import { to0x } from '@bcos-ts/common'
-import { type Block, type CryptoSuite, sortNodeIds } from '@bcos-ts/protocol/internal'
+import { type Block, sortNodeIds } from '@bcos-ts/protocol/internal'
 import { type BlockParts, recoverSendersNow } from '@bcos-ts/protocol/internal/codecs'
 import { ETHEREUM_CHAIN_ID_KEY, GAS_PRICE_KEY } from '@bcos-ts/protocol/internal/ethereum'
 import { OWNER_KEY } from '@bcos-ts/protocol/internal/groups'
@@ -9,9 +9,9 @@ import type { JsonObject } from '@bcos-ts/protocol/internal/json'
  * @module
  */
 import * as declared from '@bcos-ts/protocol/internal/methods'
-import type { BlockStore } from '@bcos-ts/protocol/ports'
+import type { BlockStore, GroupService } from '@bcos-ts/protocol/ports'
 import { RpcError } from '../errors.ts'
-import { memberGroupOf, method, type Method } from '../method.ts'
+import { type Call, memberGroupOf, method, type Method } from '../method.ts'
 import { parseAddress, parseBlockNumber, parseHash } from '../params.ts'
 import { blockView, fullBlockView, headerView } from '../views/block.ts'
 import { quantity } from '../views/format.ts'
@@ -65,10 +65,16 @@ export function partsAt(
   return { parts, hash }
 }
 
-function wholeBlock(chain: BlockStore, number: number, suite: CryptoSuite): JsonObject {
-  const { block, hash } = blockAt(chain, number)
-  recoverSendersNow(block.transactions, suite)
-  return fullBlockView(block, hash, suite)
+function wholeBlock(
+  { suite, turns }: Call,
+  group: GroupService,
+  number: number,
+): Promise<JsonObject> {
+  return turns.runOnBlock(group, number, () => {
+    const { block, hash } = blockAt(group.chain, number)
+    recoverSendersNow(block.transactions, suite)
+    return fullBlockView(block, hash, suite)
+  })
 }
 
 function blockWithHashes(chain: BlockStore, number: number): JsonObject {
@@ -142,16 +148,16 @@ export const getBlockHashByNumber: Method = method(['i', 's'], (call, [groupId, 
 export const getBlockByNumber: Method = method(
   ['i', 's', 'b'],
   (call, [groupId, number, isFull]) => {
-    const { chain } = memberGroupOf(call, groupId)
-    const found = existingNumber(chain, number)
-    return isFull ? wholeBlock(chain, found, call.suite) : blockWithHashes(chain, found)
+    const group = memberGroupOf(call, groupId)
+    const found = existingNumber(group.chain, number)
+    return isFull ? wholeBlock(call, group, found) : blockWithHashes(group.chain, found)
   },
 )
 
 export const getBlockByHash: Method = method(['i', 's', 'b'], (call, [groupId, text, isFull]) => {
-  const { chain } = memberGroupOf(call, groupId)
-  const found = numberOfHash(chain, text)
-  return isFull ? wholeBlock(chain, found, call.suite) : blockWithHashes(chain, found)
+  const group = memberGroupOf(call, groupId)
+  const found = numberOfHash(group.chain, text)
+  return isFull ? wholeBlock(call, group, found) : blockWithHashes(group.chain, found)
 })
 
 export const getBlockHeaderByNumber: Method = method(

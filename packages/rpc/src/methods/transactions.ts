@@ -174,7 +174,8 @@ export const getBatchReceiptsByBlockNumberAndRange: Method = method(
   (call, [groupId, number, from, count, isCompressed]) => {
     const group = memberGroupOf(call, groupId)
     const range = { from, count, isCompressed }
-    return batchReceipts(call, group, existingNumber(group.chain, number), range)
+    const found = existingNumber(group.chain, number)
+    return call.turns.runOnBlock(group, found, () => batchReceipts(call, group, found, range))
   },
 )
 
@@ -185,7 +186,8 @@ export const getBatchReceiptsByBlockHashAndRange: Method = method(
     // C++ nodes report an unknown hash as an unknown number here (protocol/json-rpc §11).
     const number = group.chain.numberOf(parseHash(hash))
     if (number === undefined) throw new RpcError('RPC_BLOCK_NUMBER_NOT_FOUND')
-    return batchReceipts(call, group, number, { from, count, isCompressed })
+    const range = { from, count, isCompressed }
+    return call.turns.runOnBlock(group, number, () => batchReceipts(call, group, number, range))
   },
 )
 
