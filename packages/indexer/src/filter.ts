@@ -28,7 +28,7 @@ export const accepts = (wanted: Addresses, address: Address): boolean =>
 /** The alternatives of a plan share their conditions. */
 const conditions = new WeakMap<object, Map<string, KeyCondition>>()
 
-/** No condition, or one that holds when any of the fields has any of the addresses. */
+/** No condition, or one that holds when any of the fields has any of the addresses, or of the words. */
 export function anyAddress(wanted: Addresses, ...fields: readonly number[]): KeyCondition[] {
   if (wanted === undefined) return []
   const known = conditions.get(wanted) ?? new Map<string, KeyCondition>()
@@ -51,6 +51,11 @@ export function integerOf(name: string, text: string): bigint {
 export function addressOf(name: string, text: string): Address {
   if (ADDRESS.test(text)) return bareHex(text)
   throw new InvalidFilterError(name, 'takes addresses of 40 hexadecimal digits')
+}
+
+function hashOf(name: string, text: string): string {
+  if (/^(?:0x)?[0-9a-f]{64}$/i.test(text)) return bareHex(text)
+  throw new InvalidFilterError(name, 'takes 64 hexadecimal digits')
 }
 
 export class Filter {
@@ -120,8 +125,12 @@ export class Filter {
 
   hash(name: string): string | undefined {
     const text = this.text(name)
-    if (text === undefined || /^(?:0x)?[0-9a-f]{64}$/i.test(text)) return text && bareHex(text)
-    throw new InvalidFilterError(name, 'takes 64 hexadecimal digits')
+    return text === undefined ? undefined : hashOf(name, text)
+  }
+
+  hashes(name: string): ReadonlySet<string> | undefined {
+    const texts = this.texts(name)
+    return texts && new Set(texts.map((text) => hashOf(name, text)))
   }
 
   integer(name: string): bigint | undefined {

@@ -176,3 +176,18 @@ it.each([
     message: expect.stringContaining(message),
   })
 })
+
+it('finds the events that have a word in a topic or in their data', async () => {
+  const { amount, to } = transfers[12_345]!
+  const word = [amount.toString(16), to].map((digits) => `0x${digits.padStart(64, '0')}`)
+  const found = await listOf(index.events, { word, contract: TOKEN, order: 'oldest' })
+  const expected = transfers.filter(
+    (one) => one.amount === amount || [one.from, one.to].includes(to),
+  )
+  expect(found.map(({ transactionHash }) => transactionHash)).toEqual(
+    expected.map(({ hash }) => hash),
+  )
+  await expect(index.events({ word: '0x12' })).rejects.toMatchObject({
+    code: 'INDEX_INVALID_FILTER',
+  })
+})

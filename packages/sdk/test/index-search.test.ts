@@ -81,6 +81,13 @@ describe('a search of old events', () => {
     expect(count(RECEIPTS)).toBe(0)
   })
 
+  it('gets only the wanted logs from the index for a value that is longer than an address', async () => {
+    const sizes: number[] = []
+    const { clock } = reader((page) => (sizes.push([page['items']].flat().length), page))
+    expect(await clock.pastEvents('Tick', { args: { key: 2n ** 200n } })).toEqual([])
+    expect(sizes).toEqual([0])
+  })
+
   const upTo = (block: number, { items }: Readonly<Record<string, unknown>>) =>
     [items].flat().filter((item) => Number(recordOf(item)['blockNumber']) <= block)
   it.each<[string, Change]>([

@@ -3,7 +3,7 @@
  * @module
  */
 import { fromHex, isBcosError, to0x, toHex } from '@bcos-ts/common'
-import type { CryptoSuite, LogEntry } from '@bcos-ts/protocol'
+import type { Address, CryptoSuite, LogEntry } from '@bcos-ts/protocol'
 import type { AbiItem, DecodedAbiValue } from '@bcos-ts/protocol/abi'
 import type { ArgumentValue, IndexedEvent } from '@bcos-ts/protocol/internal/ports'
 import { InvalidFilterError } from '../errors.ts'
@@ -26,6 +26,7 @@ import { gapOver, type Gaps } from './gaps.ts'
 import { CONTRACT, momentOf, positionOf, SENDER, senderOf, WORD_BYTES } from './position.ts'
 
 const ARGUMENTS_MAX = 16
+const CONDITIONS = ['contract', 'sender', 'party', 'word', 'event', 'arguments', ...PERIOD]
 
 interface EventParts {
   readonly events: RecordList
@@ -36,10 +37,11 @@ interface EventParts {
 
 export function searchEvents(input: unknown, parts: EventParts): Search<IndexedEvent> {
   const { events: list, contracts, suite, gaps } = parts
-  const filter = new Filter(input, ['contract', 'sender', 'party', 'event', 'arguments', ...PERIOD])
+  const filter = new Filter(input, CONDITIONS)
   const [emitters, senders, parties] = ['contract', 'sender', 'party'].map((name) =>
     filter.addresses(name),
   )
+  const words = filter.hashes('word')
   const text = filter.text('event')
   const wanted = text === undefined ? undefined : contracts.wantedEvent(text, emitters)
   const conditions = (filter.list('arguments', ARGUMENTS_MAX) ?? []).map(
@@ -52,10 +54,16 @@ export function searchEvents(input: unknown, parts: EventParts): Search<IndexedE
     ...anyAddress(emitters, CONTRACT),
     ...anyAddress(senders, SENDER),
     ...anyAddress(parties, SENDER, ...VALUE_FIELDS).map((ranges) => ranges.concat(LONG_DATA)),
+    ...anyAddress(words, ...VALUE_FIELDS).map((ranges) => ranges.concat(LONG_DATA)),
     ...(wanted?.ids === undefined
       ? []
       : [wanted.ids.map((id) => exactly(topicField(0), keyOf(fromHex(id))))]),
   ]
+  const hasWantedValues = (log: LogEntry, sender: Address): boolean =>
+    accepts(emitters, log.address) &&
+    accepts(senders, sender) &&
+    (accepts(parties, sender) || mentions(log, parties)) &&
+    hasWord(log, words)
   const binder = new Binder(conditions)
   const scope = filter.scope()
   const undecoded = new Set<number>()
@@ -74,8 +82,7 @@ export function searchEvents(input: unknown, parts: EventParts): Search<IndexedE
     pick: (body, record) => {
       if (hasFlag(body, Flag.paymentOnly)) return []
       const [log, sender] = [logOf(body), senderOf(body)]
-      if (!accepts(emitters, log.address) || !accepts(senders, sender)) return []
-      if (!accepts(parties, sender) && !mentions(log, parties)) return []
+      if (!hasWantedValues(log, sender)) return []
       const logIndex = logIndexOf(body)
       const event = contracts.decode(log, momentOf(body, record, logIndex))
       const id = log.topics[0] && toHex(log.topics[0])
@@ -143,13 +150,24 @@ class Binder {
 /** Whether a topic or a word of the data is one of the addresses. A false ABI cannot hide that. */
 function mentions({ topics, data }: LogEntry, parties: Addresses): boolean {
   if (topics.slice(1).some((topic) => accepts(parties, toHex(topic).slice(24)))) return true
-  const words = []
-  for (let at = 0; at + WORD_BYTES <= data.length;)
-    words.push(data.subarray(at, (at += WORD_BYTES)))
-  return words.some((word) => {
+  return wordsOf(data).some((word) => {
     const digits = toHex(word)
     return digits.startsWith('0'.repeat(24)) && accepts(parties, digits.slice(24))
   })
+}
+
+function hasWord({ topics, data }: LogEntry, words: ReadonlySet<string> | undefined): boolean {
+  return (
+    words === undefined ||
+    [...topics.slice(1), ...wordsOf(data)].some((one) => words.has(toHex(one)))
+  )
+}
+
+function wordsOf(data: Uint8Array): readonly Uint8Array[] {
+  const words = []
+  for (let at = 0; at + WORD_BYTES <= data.length;)
+    words.push(data.subarray(at, (at += WORD_BYTES)))
+  return words
 }
 
 function plain(value: DecodedAbiValue): ArgumentValue {

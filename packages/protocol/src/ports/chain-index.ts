@@ -116,6 +116,8 @@ export interface EventFilter extends PeriodFilter {
   readonly sender?: AnyAddress | undefined
   /** The sender, or an argument of the type `address`. */
   readonly party?: AnyAddress | undefined
+  /** 32 bytes in a topic after the first, or in a word of the data. Of a list, one is enough. */
+  readonly word?: string | readonly string[] | undefined
   /** Name, signature or first topic. */
   readonly event?: string | undefined
   /** They need `event`. */

@@ -4,7 +4,7 @@
  * @module
  */
 import { fromHex } from '@bcos-ts/common'
-import type { IndexedEvent } from '@bcos-ts/protocol/internal/ports'
+import type { EventFilter, IndexedEvent } from '@bcos-ts/protocol/internal/ports'
 import type { GroupQueries } from '../client/group-queries.ts'
 import { address0x } from '../client/hex.ts'
 import { AbandonedBlockError } from '../errors.ts'
@@ -35,14 +35,15 @@ const QUERIES_MAX = 16
 const HASHES_AT_ONCE = 16
 /** With gaps of these kinds, the list of logs is complete up to `indexedBlock`. */
 const HARMLESS_GAP = /^(?:undone|undecoded|behind)$/
-/** The index finds any word that is as short as an address. */
+/** As a party, the index also finds an address behind other bytes, which decoders ignore. */
 const SHORT_WORD = /^0{24}/
 
 export class IndexSearch {
   readonly #queries: GroupQueries
   readonly #reads: SharedReads
   readonly #pattern: LogPattern
-  readonly #party: readonly string[] | undefined
+  /** The condition that narrows the search to logs with a wanted value. */
+  readonly #values: Pick<EventFilter, 'party' | 'word'>
 
   constructor(
     { queries, reads }: { readonly queries: GroupQueries; readonly reads: SharedReads },
@@ -53,10 +54,12 @@ export class IndexSearch {
     this.#reads = reads
     this.#pattern = pattern
     const ofTopics = pattern.topics.slice(1).map((values) => Array.from(values))
-    const short = [hint ?? [], ...ofTopics].find(
-      (words) => words.length > 0 && words.every((word) => SHORT_WORD.test(word)),
-    )
-    this.#party = short?.map((word) => `0x${word.slice(24)}`)
+    const lists = [hint ?? [], ...ofTopics].filter(({ length }) => length > 0)
+    const short = lists.find((words) => words.every((word) => SHORT_WORD.test(word)))
+    this.#values =
+      short === undefined
+        ? { word: lists[0]?.map((word) => `0x${word}`) }
+        : { party: short.map((word) => `0x${word.slice(24)}`) }
   }
 
   /** The logs of existing blocks in order, as far as the index is complete. Throws `SDK_ABANDONED_BLOCK` after a restore. */
@@ -83,7 +86,7 @@ export class IndexSearch {
     const firsts = [...(topics[0] ?? [])].map((topic) => `0x${topic}`)
     const filter = {
       contract: addresses.size > 0 ? [...addresses].map(address0x) : undefined,
-      party: this.#party,
+      ...this.#values,
       fromBlock: from,
       toBlock: to,
       order: 'oldest',
