@@ -1,6 +1,7 @@
 import type { ByteText } from '@bcos-ts/common'
 import type { GroupContractVersions } from '../contract-versions.ts'
 import type { DocumentService } from '../documents/ports.ts'
+import type { LocateLogs } from '../log-pattern.ts'
 import type { HashText, NodeId } from '../primitives.ts'
 import type { Amop } from './amop.ts'
 import type { BlockStore, NodeRole } from './block-store.ts'
@@ -11,7 +12,7 @@ import type { GroupEntrance } from './group-entrance.ts'
 import type { P2pNetwork } from './network.ts'
 import type { StateInspector } from './state-inspector.ts'
 import type { Synchronizer } from './synchronizer.ts'
-import type { RowsOfKey } from './table-storage.ts'
+import type { RowsOfKey, StoredRow } from './table-storage.ts'
 import type { TxPool } from './tx-pool.ts'
 
 /** A running group, for its JSON-RPC methods. Other code uses its {@link GroupEntrance}, which also works across threads. */
@@ -31,6 +32,8 @@ export interface GroupService {
   readonly inspector?: StateInspector | undefined
   /** Transactions, events and tokens by address and time. */
   readonly index?: ChainIndex | undefined
+  /** Which receipts have certain logs, as far as the index knows. It can change in any release. */
+  readonly locateLogs?: LocateLogs | undefined
   /** The custom native contracts of the members, for the JSON-RPC methods. It can change in any release. */
   readonly contractVersions?: GroupContractVersions | undefined
   /** The content of documents, for the JSON-RPC methods. It can change in any release. */
@@ -55,6 +58,8 @@ export interface GroupService {
    * it.
    */
   rowsOf?(table: string, from: ByteText): AsyncIterable<RowsOfKey> | undefined
+  /** The rows of a key after the last block, also removed ones. It can change in any release. */
+  rowsOfKey?(table: string, key: ByteText): readonly StoredRow[]
   /**
    * Which transactions of a block can run at the same time: see `BlockExecutor.segments`. `undefined` without this block.
    */
