@@ -61,6 +61,29 @@ export const MEASUREMENTS: Readonly<Record<string, Measurement>> = {
     method:
       'Three rounds of 200 native transfers over Channel, one at a time, after 20 that warm up.',
   },
+  reads: {
+    title: 'CPU µs of the node for',
+    columns: { standard: 'standard suite', guomi: 'national suite' },
+    runs: ['', '--guomi'].map((suite) => ({
+      command: script('e2e', 'reads', `--transactions {40000|300} --rounds {3|1} ${suite}`),
+    })),
+    hasOwnRounds: true,
+    method:
+      'Three rounds after two that warm up, in a chain of 40,000 token transfers. Requests come singly over HTTP, and choose among its full blocks at random.',
+  },
+  readers: {
+    title: 'eight clients read',
+    columns: {
+      alone: 'median receipt without them, ms',
+      beside: 'beside them, ms',
+      ratio: 'ratio',
+      reads: 'reads per second',
+    },
+    runs: [{ command: script('e2e', 'readers', '{30000|300} {5|1} {3|1}') }],
+    hasOwnRounds: true,
+    method:
+      'Three rounds of five seconds. One node gets 200 token transfers a second over WebSocket.',
+  },
   flood: {
     title: 'during the flood',
     columns: { value: 'LevelDB' },

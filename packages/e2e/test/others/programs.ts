@@ -37,7 +37,8 @@ export class Programs {
     return output.toString().trim()
   }
 
-  start(...words: readonly string[]): void {
+  /** Returns the id of the process. */
+  start(...words: readonly string[]): number {
     const log = openSync(join(this.folder, `${this.#children.length}.log`), 'w')
     const child = spawn(this.#program, words.join(' ').split(' '), {
       cwd: this.folder,
@@ -45,6 +46,7 @@ export class Programs {
     })
     this.#children.push(child)
     this.#ends.push(once(child, 'exit'))
+    return child.pid ?? 0
   }
 
   async remove(): Promise<void> {
