@@ -69,7 +69,7 @@ function sstore(frame: Frame, slotWord: Word, valueWord: Word): void {
   const host = hostOf(frame)
   const { recipient, isStatic } = frame.message
   if (isStatic) return frame.stop('staticViolation')
-  if (frame.gas <= OSAKA_GAS.sstoreSentry) return frame.stop('outOfGas')
+  if (!storage.passesSentry(frame)) return
   const slot = fromWord(slotWord)
   const value = fromWord(valueWord)
   const cold = host.warmSlot(recipient, slot) ? COLD_SLOT : 0
@@ -160,7 +160,7 @@ export function osakaOpcodes(): OpcodeTable {
     0x49: pure1('blobhash', 3, environment.zero),
     0x4a: read('blobbasefee', 2, (frame) => toWord(hostOf(frame).block.blobBaseFee)),
     0x54: effect('sload', { gas: WARM, pops: 1, pushes: 1 }, sload),
-    0x55: lastOfBlock(effect('sstore', { gas: 0, pops: 2, pushes: 0 }, sstore)),
+    0x55: lastOfBlock(effect('sstore', { gas: 0, pops: 2, pushes: 0, seesGas: true }, sstore)),
     0x5b: { ...older[0x5b]!, endsBlock: false },
     0x5c: effect('tload', { gas: WARM, pops: 1, pushes: 1, isFallible: false }, tload),
     0x5d: effect('tstore', { gas: WARM, pops: 2, pushes: 0 }, tstore),

@@ -3,7 +3,13 @@
  * @module
  */
 import { equalBytes } from '@bcos-ts/common'
-import type { CallTracer, FrameEnd, StopReason, World } from '@bcos-ts/executor/internal'
+import type {
+  CallTracer,
+  FrameEnd,
+  SpareGasTracer,
+  StopReason,
+  World,
+} from '@bcos-ts/executor/internal'
 import type { Address, LogEntry } from '@bcos-ts/protocol'
 import { newerInstructionIn } from '@bcos-ts/protocol/internal/ethereum'
 import type { VmMessage, VmStatus } from '@bcos-ts/protocol/ports'
@@ -52,6 +58,8 @@ export class FrameWatcher implements CallTracer {
   failures = ''
   /** Set by a native contract that fails, until its frame ends. */
   thrownNow: Thrown | undefined
+  /** Present during the first run of an estimate. */
+  estimate: SpareGasTracer | undefined
   #origin: Origin | undefined
   readonly #hardfork: Hardfork
   readonly #codeAt: (address: Address) => Uint8Array
@@ -81,6 +89,7 @@ export class FrameWatcher implements CallTracer {
 
   enter(message: VmMessage): void {
     this.#open.push(message)
+    this.estimate?.enter(message)
     if (message.depth > 0) this.messages?.push(message)
     const { codeAddress } = message
     if (codeAddress.startsWith(LOW_ADDRESS)) this.advice ??= this.#adviceOnCallee(codeAddress)
@@ -96,7 +105,17 @@ export class FrameWatcher implements CallTracer {
     this.advice ??= adviceOnCode(reason, code)
   }
 
-  exit({ status, output }: FrameEnd): void {
+  spares(gas: number): void {
+    this.estimate?.spares(gas)
+  }
+
+  forwards(paid: number, available: number): void {
+    this.estimate?.forwards(paid, available)
+  }
+
+  exit(end: FrameEnd): void {
+    const { status, output } = end
+    this.estimate?.exit(end)
     const message = this.#open.pop()
     if (status === 0 || message === undefined) return
     this.failures += ` ${status}`

@@ -3,6 +3,7 @@ import {
   executeTransaction,
   type ExecutableTransaction,
   leastGasLimit,
+  SpareGasTracer,
   type UnrootedReceipt,
   type World,
 } from '@bcos-ts/executor/internal'
@@ -105,7 +106,14 @@ export class Runner {
   /** The lowest limit with which the call ends as it does with all gas. `subject` names the call in the error. */
   estimateGas(subject: string, request: Request, options: CallOptions): number {
     const { watcher } = this.parts
-    const full = this.run(request, options)
+    this.assertIdle()
+    const tracer = (watcher.estimate = new SpareGasTracer())
+    let full: EvmResult
+    try {
+      full = this.run(request, options)
+    } finally {
+      watcher.estimate = undefined
+    }
     if (full.status !== 'success') throw new EvmCallFailedError(subject, full)
     const { failures } = watcher
     // A contract may catch the failure of an inner call, so success alone does not show that the gas was enough.
@@ -114,7 +122,9 @@ export class Runner {
       const isSame = watcher.failures === failures && logs.length === full.logs.length
       return status === 'success' && isSame
     }
-    return Number(leastGasLimit(BigInt(full.gasUsed), BigInt(options.gas ?? this.#gas), isEnough))
+    const limit = BigInt(options.gas ?? this.#gas)
+    const run = { limit, used: BigInt(full.gasUsed), spare: tracer.spare }
+    return Number(leastGasLimit(run, isEnough))
   }
 
   /** Decodes logs for a program that knows the contract at `address` by the ABI `abi`. */

@@ -1,5 +1,6 @@
-import { describe, expect, it } from 'vitest'
+import { describe, expect, it, vi } from 'vitest'
 import { createEvm, formatTrace, type StateSource } from '../../src/index.ts'
+import { Runner } from '../../src/standalone/runner.ts'
 import { compile } from './compile.ts'
 
 const artifact = compile(
@@ -50,6 +51,21 @@ describe.each(['osaka', '2.x'] as const)('under the rules of %s', (hardfork) => 
     const refused = evm.send({ to: clerk.address, data: '0x01', gas: 10, trace: true })
     expect(formatTrace(refused.trace)).toMatch(/^Clerk\(0x01\) failed: out of gas/)
     expect(() => formatTrace(evm.send({ to: clerk.address }).trace)).toThrow('trace: true')
+  })
+
+  it('an estimate takes at most three runs', () => {
+    const { evm, clerk, vault } = open()
+    vault.send('fill', [20])
+    for (const call of [
+      { to: clerk.address, data: clerk.encode('deep', [12]) },
+      { to: clerk.address, data: clerk.encode('put', [3]) },
+      { to: vault.address, data: vault.encode('clear', [20]) },
+      { to: vault.address, data: vault.encode('fill', [20]) },
+    ]) {
+      using run = vi.spyOn(Runner.prototype, 'run')
+      evm.estimateGas(call)
+      expect(run.mock.calls.length).toBeLessThanOrEqual(3)
+    }
   })
 
   it('an estimate is the lowest limit that works, after refunds and in deep calls', () => {

@@ -1,16 +1,20 @@
-/** The extra gas that the callee of a call with value receives. */
-const STIPEND = 2300n
+/** What a successful run of a transaction has shown. */
+export interface SuccessfulRun {
+  readonly limit: bigint
+  readonly used: bigint
+  /** The result of a `SpareGasTracer`. */
+  readonly spare: number
+}
 
 /**
- * Searches the lowest gas limit with which a transaction succeeds, given that it used `used` gas under the limit
- * `enough`. The result exceeds `used` after a refund, and when a call keeps back a 64th of its gas.
+ * Searches the lowest gas limit with which a transaction succeeds. The result exceeds the used gas after a refund, and
+ * when a call keeps back a 64th of its gas. A usual transaction needs one or two further runs.
  */
 export function leastGasLimit(
-  used: bigint,
-  enough: bigint,
+  { limit, used, spare }: SuccessfulRun,
   isEnough: (limit: bigint) => boolean,
 ): bigint {
-  let high = enough
+  let high = limit
   // Ignores `used` as a lower bound if it exceeds the limit. Under the rules of 2.x, a large refund
   // can make it wrap around to a huge number.
   let low = used > 0n && used <= high ? used - 1n : 0n
@@ -19,10 +23,10 @@ export function leastGasLimit(
     if (isEnough(gas)) high = gas
     else low = gas
   }
-  // Tries two likely gas limits first. One is the gas used. The other adds the 2300 gas that a call
-  // with value passes on, and the 64th of the gas that a call keeps back (EIP-150).
+  const likely = limit - BigInt(spare)
+  narrow(likely)
+  narrow(likely - 1n)
   narrow(low + 1n)
-  narrow(((low + STIPEND) * 64n) / 63n)
   const isOpen = (): boolean => high - low > 1n
   while (isOpen()) {
     const [middle, double] = [(low + high) / 2n, 2n * low + 1n]

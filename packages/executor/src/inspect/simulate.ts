@@ -20,6 +20,7 @@ import { WorkMeter } from '../work.ts'
 import { type CallTracer, errorOutput, type SeenHeader, type World } from '../world.ts'
 import { leastGasLimit } from './least-gas-limit.ts'
 import { type InspectionSource, isSlot, type TrackedWorld, worldsAfter } from './source.ts'
+import { SpareGasTracer } from './spare-gas.ts'
 
 /** Maximum number of runs to find an access list. Each list changes the gas, and so may lead the code along another path. */
 const LIST_ROUNDS_MAX = 16
@@ -82,11 +83,13 @@ export class Simulator {
     if (refusal !== undefined) {
       return { status: Status.permissionDenied, output: errorOutput(refusal, world), gas: 0n }
     }
-    const high = affordableGas(transaction, world)
-    const result = this.#runAsProposed(high)
+    const limit = affordableGas(transaction, world)
+    const tracer = new SpareGasTracer()
+    const result = this.#runAsProposed(limit, tracer)
     if (result.status !== Status.none) return result
     const isEnough = (gas: bigint): boolean => this.#run({ gas }).status === Status.none
-    return { ...result, gas: leastGasLimit(result.gas, high, isEnough) }
+    const run = { limit, used: result.gas, spare: tracer.spare }
+    return { ...result, gas: leastGasLimit(run, isEnough) }
   }
 
   /** Finds the access list of the simulation. Empty without the extension `ethereum`, where all accesses cost the same. */
@@ -109,9 +112,9 @@ export class Simulator {
    * Runs the simulation under the limit on execution effort (work) that applies to proposed blocks.
    * A transaction above that limit fails, because sealers would drop it.
    */
-  #runAsProposed(gas: bigint): SimulationResult {
+  #runAsProposed(gas: bigint, tracer: CallTracer): SimulationResult {
     try {
-      return this.#run({ gas }, undefined, true)
+      return this.#run({ gas }, tracer, true)
     } catch (error) {
       if (!(error instanceof WorkLimitError)) throw error
       const output = errorOutput(TOO_MUCH_WORK, this.#open())

@@ -94,6 +94,10 @@ export interface VmTracer {
   step?(step: VmStep): void
   /** Adds to the cost of the latest step. That of a call includes the gas that it passes on. */
   charged?(gas: number): void
+  /** An instruction asks for more gas than it costs, as SSTORE does, and would still run with this much less. */
+  spares?(gas: number): void
+  /** Before a call or creation, which takes `paid` of the frame's `available` gas. Estimates need fewer runs with this and `spares`. */
+  forwards?(paid: number, available: number): void
 }
 
 /** The environment of a frame. Every method is synchronous. Storage keys and values are 256-bit numbers. */

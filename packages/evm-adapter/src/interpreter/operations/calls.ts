@@ -39,6 +39,7 @@ function forwardableWide(frame: Frame, left: number, wanted: Word): Forwarded {
 function forward(frame: Frame, left: number, wanted: Word): Forwarded {
   if (frame.spareGas !== 0n) return forwardableWide(frame, left, wanted)
   const gas = forwardable(left, wanted)
+  frame.host.tracer?.forwards?.(gas, left)
   return { given: gas, paid: gas }
 }
 
