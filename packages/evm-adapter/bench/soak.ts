@@ -18,7 +18,7 @@ const selector = (signature: string): Uint8Array =>
 const word = (value: bigint): Uint8Array => bigIntToBytes(value, 32)
 const token = compile(TOKEN, '0.6.10').get('Token')!
 const loops = compile(LOOPS, '0.6.10').get('Loops')!
-const vm = createInterpreter({ hash: standardSuite.hash, compileAfter: 2000 })
+const vm = createInterpreter({ hash: standardSuite.hash, compileAfter: 200 })
 
 async function transfers(from: number): Promise<void> {
   const world = new World(await emptyTables(), { vm })

@@ -103,6 +103,7 @@ export class Trace {
     const isFull = this.#writer.length > LENGTH_MAX || this.#instructions > INSTRUCTIONS_MAX
     if (visits >= VISITS_MAX || (isFull && segment !== this.#head)) return this.#leave(segment)
     this.#visits.set(segment, visits + 1)
+    segment.heat = 0
     if (segment.block !== undefined) this.#enter(segment.block)
     return this.#instructionsOf(segment)
   }
@@ -412,8 +413,8 @@ function isLikelier(one: Segment, other: Segment): boolean {
   return a === b ? isDeadEnd(other) : a > b
 }
 
-function visitsOf({ heat, compiled, instructions }: Segment): number {
-  return compiled === undefined ? heat / Math.max(1, instructions.length) : Infinity
+function visitsOf({ runs, compiled }: Segment): number {
+  return compiled === undefined ? runs : Infinity
 }
 
 function isDeadEnd({ instructions }: Segment): boolean {

@@ -15,15 +15,15 @@ import { RunningFrame } from './frame.ts'
 import { type GasSchedule, gasScheduleOf } from './gas.ts'
 import { HashMemo } from './hash-memo.ts'
 import type { Environment, Program } from './machine.ts'
-import { opcodeTable, type OpcodeTable } from './opcodes.ts'
+import { opcodeTable } from './opcodes.ts'
 import { lastOfBlock, OSAKA_GAS, osakaOpcodes } from './osaka.ts'
-import { ParsedProgram } from './program.ts'
+import { ParsedProgram, type ProgramRules } from './program.ts'
 import { Workspaces } from './workspace.ts'
 
 /** Memory limit for prepared contract code. */
 const PROGRAM_BYTES_MAX = 128 * 1024 * 1024
 const STEPPED_BYTES_MAX = 8 * 1024 * 1024
-const COMPILE_AFTER = 20_000
+const COMPILE_AFTER = 2000
 
 /** The settings of a chain that change what its bytecode does or costs. */
 export interface InterpreterInit {
@@ -36,9 +36,9 @@ export interface InterpreterInit {
   /** Replaces the gas prices of the chain, for comparisons with another machine. */
   readonly schedule?: GasSchedule
   /**
-   * Number of interpreted instructions after which a segment is compiled to JavaScript, where the platform allows that.
+   * Number of interpreted runs after which a segment is compiled to JavaScript, where the platform allows that.
    * `Infinity`: never.
-   * @default 20_000, which takes about as long as the compilation
+   * @default 2000, which take about as long as the compilation
    */
   readonly compileAfter?: number
 }
@@ -51,7 +51,7 @@ export function createInterpreter(init: InterpreterInit): VirtualMachine {
 class Interpreter implements VirtualMachine {
   readonly name = 'bcos-ts interpreter'
   readonly #environment: Environment
-  readonly #opcodes: OpcodeTable
+  readonly #rules: ProgramRules
   readonly #programs: SizedCache<string, Program>
   readonly #isOsaka: boolean
   readonly #init: InterpreterInit
@@ -66,14 +66,18 @@ class Interpreter implements VirtualMachine {
     this.#programs = new SizedCache(isStepping ? STEPPED_BYTES_MAX : PROGRAM_BYTES_MAX)
     const opcodes = isOsaka ? osakaOpcodes() : opcodeTable(schedule, rules.evm)
     // Under the rules of 2.x the ends of blocks decide which failure comes first, so they stay.
-    this.#opcodes = isOsaka && isStepping ? opcodes.map(lastOfBlock) : opcodes
+    this.#rules = {
+      opcodes: isOsaka && isStepping ? opcodes.map(lastOfBlock) : opcodes,
+      budgetPerByte: CHARACTERS_OF_BYTE,
+      foldsConstants: !isStepping,
+    }
     const { compileAfter = COMPILE_AFTER } = init
     this.#environment = {
       schedule,
       hashes: new HashMemo(init.hash),
       addresses: new AddressMemo(),
       workspaces: new Workspaces(),
-      compile: compileAfter === Infinity ? undefined : createCompiler(this.#opcodes),
+      compile: compileAfter === Infinity ? undefined : createCompiler(this.#rules.opcodes),
       compileAfter,
       isStepping,
       keepsGasOnRefusal: isOsaka,
@@ -107,8 +111,7 @@ class Interpreter implements VirtualMachine {
   #program({ bytes, hash }: VmCode): Program {
     const known = hash === undefined ? undefined : this.#programs.get(hash)
     // A program is parsed while it runs, and may stay in the cache, so it has its own bytes.
-    const program =
-      known ?? new ParsedProgram(copyOfArgument(bytes, 'code'), this.#opcodes, CHARACTERS_OF_BYTE)
+    const program = known ?? new ParsedProgram(copyOfArgument(bytes, 'code'), this.#rules)
     // Programs grow while they run, so their size is updated at every use.
     if (hash !== undefined) this.#programs.set(hash, program, program.bytes)
     return program

@@ -70,6 +70,9 @@ export interface Program {
 
 export interface Instruction {
   readonly opcode: Opcode
+  /** The result of `formOf`. It is kept here like `pops`, because opcodes have many shapes, which makes reading them slow. */
+  readonly form: number
+  readonly pops: number
   /** Push data, or the program counter for PC. */
   readonly value: Word
   /** Gas charged for later instructions of the block. */
@@ -95,7 +98,9 @@ export interface Segment {
   end: number
   /** Index of the segment there; -1 until it is first entered. */
   next: number
-  /** Number of interpreted instructions, which compilation could speed up. */
+  /** How often it was interpreted. */
+  runs: number
+  /** The same since a trace last included it. That trace may have taken over all its runs. */
   heat: number
   /** Compiled code that replaces the instructions up to the end of its trace. */
   compiled: ((frame: Frame) => void) | undefined
@@ -110,7 +115,7 @@ export interface Environment {
   readonly workspaces: Workspaces
   /** Compiles a hot segment; absent where the platform forbids code generation. */
   readonly compile: ((program: Program, segment: Segment) => void) | undefined
-  /** Number of interpreted instructions after which a segment is hot. */
+  /** Number of interpreted runs after which a segment is hot. */
   readonly compileAfter: number
   /** Whether frames report each instruction to the tracer of their host. */
   readonly isStepping: boolean
@@ -137,8 +142,6 @@ export interface OpcodeBase {
    * end before it.
    */
   readonly endsBlock?: boolean
-  /** Executes the instruction on a frame. */
-  readonly run: (frame: Frame, instruction: Instruction) => void
 }
 
 /** Depends only on its operands. */
@@ -180,14 +183,16 @@ export interface JumpOpcode extends OpcodeBase {
   readonly kind: 'jump' | 'jumpi'
 }
 
-/** Ends the frame. */
+/** Ends the frame. Takes its operands from the stack itself. */
 export interface EndOpcode extends OpcodeBase {
   readonly kind: 'end'
+  readonly run: (frame: Frame) => void
 }
 
 /** Starts another frame. Takes its operands from the stack itself. */
 export interface CallOpcode extends OpcodeBase {
   readonly kind: 'call'
+  readonly run: (frame: Frame) => void
 }
 
 export type Opcode =

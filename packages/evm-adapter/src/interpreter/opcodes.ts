@@ -4,7 +4,7 @@
  */
 import type { VersionRules } from '@bcos-ts/protocol'
 import type { GasSchedule } from './gas.ts'
-import type { Opcode } from './machine.ts'
+import type { Frame, Opcode } from './machine.ts'
 import { effect, pure1, pure2, pure3, read, readAt, test1, test2 } from './opcode.ts'
 import * as calls from './operations/calls.ts'
 import * as data from './operations/data.ts'
@@ -17,7 +17,7 @@ import * as words from './words.ts'
 export type OpcodeTable = readonly Opcode[]
 type Family = Readonly<Record<number, Opcode>>
 
-const end = (name: string, gas: number, pops: number, run: Opcode['run']): Opcode => ({
+const end = (name: string, gas: number, pops: number, run: (frame: Frame) => void): Opcode => ({
   kind: 'end',
   name,
   gas,
@@ -26,7 +26,7 @@ const end = (name: string, gas: number, pops: number, run: Opcode['run']): Opcod
   run,
 })
 
-const call = (name: string, gas: number, pops: number, run: Opcode['run']): Opcode => ({
+const call = (name: string, gas: number, pops: number, run: (frame: Frame) => void): Opcode => ({
   kind: 'call',
   name,
   gas,
@@ -116,12 +116,12 @@ const BYTES: Family = {
 
 const FLOW: Family = {
   0x00: STOP_OPCODE,
-  0x56: { kind: 'jump', name: 'jump', gas: 8, pops: 1, pushes: 0, run: flow.jump },
-  0x57: { kind: 'jumpi', name: 'jumpi', gas: 10, pops: 2, pushes: 0, run: flow.jumpi },
-  0x58: { kind: 'push', name: 'pc', depth: 0, gas: 2, pops: 0, pushes: 1, run: flow.push },
+  0x56: { kind: 'jump', name: 'jump', gas: 8, pops: 1, pushes: 0 },
+  0x57: { kind: 'jumpi', name: 'jumpi', gas: 10, pops: 2, pushes: 0 },
+  0x58: { kind: 'push', name: 'pc', depth: 0, gas: 2, pops: 0, pushes: 1 },
   0x5a: effect('gas', { ...sure(2, 0), seesGas: true }, environment.gasLeft),
   // Marks the start of a basic block. The assembler inserts it.
-  0x5b: { kind: 'push', name: 'jumpdest', depth: 0, gas: 1, pops: 0, pushes: 0, run: () => {} },
+  0x5b: { kind: 'push', name: 'jumpdest', depth: 0, gas: 1, pops: 0, pushes: 0 },
   0xf3: end('finish', 0, 2, flow.finish),
   0xfd: end('revert', 0, 2, flow.revert),
   0xff: end('selfdestruct', 5000, 1, flow.selfdestruct),
@@ -149,15 +149,15 @@ function priced(schedule: GasSchedule): Family {
 
 function stackFamily(): Family {
   const family: Record<number, Opcode> = {
-    0x50: { kind: 'drop', name: 'pop', depth: 0, gas: 2, pops: 1, pushes: 0, run: flow.drop },
+    0x50: { kind: 'drop', name: 'pop', depth: 0, gas: 2, pops: 1, pushes: 0 },
   }
   const shape = { gas: 3, depth: 0, pops: 0, pushes: 1 }
   for (let i = 1; i <= 32; i++) {
-    family[0x5f + i] = { kind: 'push', name: `push${i}`, ...shape, run: flow.push }
+    family[0x5f + i] = { kind: 'push', name: `push${i}`, ...shape }
   }
   for (let i = 1; i <= 16; i++) {
-    const dup = { gas: 3, depth: i, pops: i, pushes: i + 1, run: flow.dup(i) }
-    const swap = { gas: 3, depth: i, pops: i + 1, pushes: i + 1, run: flow.swap(i) }
+    const dup = { gas: 3, depth: i, pops: i, pushes: i + 1 }
+    const swap = { gas: 3, depth: i, pops: i + 1, pushes: i + 1 }
     family[0x7f + i] = { kind: 'dup', name: `dup${i}`, ...dup }
     family[0x8f + i] = { kind: 'swap', name: `swap${i}`, ...swap }
   }

@@ -8,13 +8,12 @@
 import { EMPTY_BYTES } from '@bcos-ts/common/internal'
 import type { EthereumHost } from '@bcos-ts/protocol/internal/ports'
 import { COPY_WORD, type GasSchedule, wordsOf } from './gas.ts'
-import type { Effect, Frame, Opcode } from './machine.ts'
+import type { CallOpcode, Effect, EndOpcode, Frame, Opcode } from './machine.ts'
 import { effect, pure1, read } from './opcode.ts'
 import { opcodeTable, type OpcodeTable } from './opcodes.ts'
 import * as data from './operations/data.ts'
 import * as environment from './operations/environment.ts'
 import { toAddress } from './operations/environment.ts'
-import * as flow from './operations/flow.ts'
 import * as storage from './operations/storage.ts'
 import { clz, fromWord, toWord, type Word } from './words.ts'
 
@@ -127,9 +126,13 @@ function payForBeneficiary(frame: Frame): boolean {
 export const lastOfBlock = (opcode: Opcode): Opcode => ({ ...opcode, endsBlock: true })
 
 /** An instruction of 2.x after a further charge. */
-function after(pay: (frame: Frame) => boolean, opcode: Opcode, gas = opcode.gas): Opcode {
-  const run: Opcode['run'] = (frame, instruction) => {
-    if (pay(frame)) opcode.run(frame, instruction)
+function after(
+  pay: (frame: Frame) => boolean,
+  opcode: CallOpcode | EndOpcode,
+  gas = opcode.gas,
+): Opcode {
+  const run = (frame: Frame): void => {
+    if (pay(frame)) opcode.run(frame)
   }
   return lastOfBlock({ ...opcode, gas, run })
 }
@@ -165,12 +168,16 @@ export function osakaOpcodes(): OpcodeTable {
     0x5c: effect('tload', { gas: WARM, pops: 1, pushes: 1, isFallible: false }, tload),
     0x5d: effect('tstore', { gas: WARM, pops: 2, pushes: 0 }, tstore),
     0x5e: effect('mcopy', { gas: 3, pops: 3, pushes: 0 }, mcopy),
-    0x5f: { kind: 'push', name: 'push0', depth: 0, gas: 2, pops: 0, pushes: 1, run: flow.push },
+    0x5f: { kind: 'push', name: 'push0', depth: 0, gas: 2, pops: 0, pushes: 1 },
   }
   return older.map((opcode, byte) => {
-    if (opcode.name.startsWith('create')) return after(payForInitCode, opcode)
-    if (opcode.kind === 'call') return after(payForTarget, opcode, WARM)
-    if (opcode.name === 'selfdestruct') return after(payForBeneficiary, opcode)
+    if (opcode.kind === 'call') {
+      return opcode.name.startsWith('create')
+        ? after(payForInitCode, opcode)
+        : after(payForTarget, opcode, WARM)
+    }
+    if (opcode.kind === 'end' && opcode.name === 'selfdestruct')
+      return after(payForBeneficiary, opcode)
     return changed[byte] ?? (opcode.name === 'invalid' ? lastOfBlock(opcode) : opcode)
   })
 }

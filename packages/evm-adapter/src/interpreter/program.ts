@@ -4,7 +4,8 @@
  * (protocol/execution §5, §15).
  * @module
  */
-import type { BasicBlock, Instruction, Opcode, Program, Segment } from './machine.ts'
+import { formOf } from './interpret.ts'
+import type { BasicBlock, Instruction, Opcode, Program, PureOpcode, Segment } from './machine.ts'
 import { type OpcodeTable, STOP_OPCODE } from './opcodes.ts'
 import { toWord, type Word } from './words.ts'
 
@@ -30,8 +31,17 @@ const BLOCK_ENDS: ReadonlySet<string> = new Set([
 /** Measured memory sizes, rounded up. */
 const PROGRAM_BYTES = 2000
 const SEGMENT_BYTES = 300
-const INSTRUCTION_BYTES = 80
+const INSTRUCTION_BYTES = 96
 const CHARACTER_BYTES = 5
+
+/** What all programs of an interpreter share. */
+export interface ProgramRules {
+  readonly opcodes: OpcodeTable
+  /** JavaScript characters that may be generated per byte of code. */
+  readonly budgetPerByte: number
+  /** Whether an operation on pushed constants becomes one push. A trace of steps needs each instruction. */
+  readonly foldsConstants: boolean
+}
 
 /** Prepares the code of a contract block by block. */
 export class ParsedProgram implements Program {
@@ -41,17 +51,16 @@ export class ParsedProgram implements Program {
   bytes: number
   /** Remaining JavaScript characters that may be generated. */
   compileBudget: number
-  readonly #opcodes: OpcodeTable
+  readonly #rules: ProgramRules
   /** One bit per position: a JUMPDEST outside of push data. */
   readonly #targets: Uint8Array
   readonly #blocks = new Map<number, number>()
 
-  /** `budgetPerByte`: JavaScript characters per byte of code. */
-  constructor(code: Uint8Array, opcodes: OpcodeTable, budgetPerByte: number) {
+  constructor(code: Uint8Array, rules: ProgramRules) {
     this.code = code
     this.bytes = PROGRAM_BYTES + code.length
-    this.compileBudget = code.length * budgetPerByte
-    this.#opcodes = opcodes
+    this.compileBudget = code.length * rules.budgetPerByte
+    this.#rules = rules
     this.#targets = jumpTargets(code)
     this.#blockAt(0)
   }
@@ -80,7 +89,7 @@ export class ParsedProgram implements Program {
     if (known !== undefined) return known
     const index = this.segments.length
     this.#blocks.set(place, index)
-    new BlockAssembler(this.code, this.#opcodes, this.segments).assemble(place)
+    new BlockAssembler(this.code, this.#rules, this.segments).assemble(place)
     for (let i = index; i < this.segments.length; i++) {
       this.bytes += SEGMENT_BYTES + INSTRUCTION_BYTES * this.segments[i]!.instructions.length
     }
@@ -102,13 +111,15 @@ function jumpTargets(code: Uint8Array): Uint8Array {
 class BlockAssembler {
   readonly #code: Uint8Array
   readonly #opcodes: OpcodeTable
+  readonly #foldsConstants: boolean
   readonly #segments: Segment[]
   readonly #block: BasicBlock = { gas: 0, stackNeeded: 0, stackGrowth: 0 }
   readonly #instructions: Instruction[] = []
   #stackChange = 0
   #isDead = false
 
-  constructor(code: Uint8Array, opcodes: OpcodeTable, segments: Segment[]) {
+  constructor(code: Uint8Array, { opcodes, foldsConstants }: ProgramRules, segments: Segment[]) {
+    this.#foldsConstants = foldsConstants
     this.#code = code
     this.#opcodes = opcodes
     this.#segments = segments
@@ -151,6 +162,7 @@ class BlockAssembler {
       start,
       end: 0,
       next: -1,
+      runs: 0,
       heat: 0,
       compiled: undefined,
     })
@@ -183,9 +195,24 @@ class BlockAssembler {
   #append(opcode: Opcode, value: Word): void {
     if (this.#isDead) return
     this.#isDead = opcode.name === 'invalid'
-    const instruction = { opcode, value, paidAhead: this.#block.gas }
+    if (opcode.kind === 'pure' && this.#foldsConstants && this.#fold(opcode)) return
+    const { pops } = opcode
+    const instruction = { opcode, form: formOf(opcode), pops, value, paidAhead: this.#block.gas }
     this.#instructions.push(instruction)
     this.#segments.at(-1)!.instructions.push(instruction)
+  }
+
+  /** Replaces the pushes of all operands by a push of the result. Solidity builds its masks from small constants. */
+  #fold({ pops, compute }: PureOpcode): boolean {
+    const { instructions } = this.#segments.at(-1)!
+    for (let i = 1; i <= pops; i++) if (instructions.at(-i)?.opcode.kind !== 'push') return false
+    const operands = instructions
+      .splice(-pops)
+      .toReversed()
+      .map(({ value }) => value)
+    this.#instructions.length -= pops
+    this.#append(this.#opcodes[PUSH32]!, compute(...operands))
+    return true
   }
 }
 

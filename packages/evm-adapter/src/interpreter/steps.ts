@@ -1,4 +1,4 @@
-import { enterBlock } from './interpret.ts'
+import { enterBlock, execute } from './interpret.ts'
 import type { Frame, Opcode, Segment } from './machine.ts'
 import { JUMPDEST, pushSize } from './program.ts'
 /**
@@ -36,7 +36,7 @@ export function interpretSteps(frame: Frame, segment: Segment): void {
     frame.paidAhead = instruction.paidAhead
     const gas = frame.gasHere() + opcode.gas
     report(frame, pc, opcode, gas)
-    opcode.run(frame, instruction)
+    execute(frame, [instruction])
     tracer?.charged?.(gas - frame.gasHere())
     if (frame.status !== undefined) return
     pc += 1 + pushSize(program.code[pc] ?? 0)

@@ -16,35 +16,53 @@ export const SAFE: number = Number.MAX_SAFE_INTEGER
 const SAFE_BIG = BigInt(SAFE)
 const MODULUS = 2n ** 256n
 const MASK = MODULUS - 1n
+const SIGN = 2n ** 255n
 const BITS_OF_NUMBER = 53
 const LIMB = 2 ** 32
+const INT31 = 0x7fff_ffff
+
+/** The functions `BigInt`, `Number` and `BigInt.asUintN` leave JavaScript. These tables and this view are several times faster. */
+const SMALL = Array.from({ length: 257 }, (_, value) => BigInt(value))
+const LOW_MASKS = SMALL.map((bits) => (1n << bits) - 1n)
+const POWERS_OF_2 = SMALL.map((bits) => Number(1n << bits))
+const CONVERTER = new DataView(new ArrayBuffer(8))
 
 /** Converts a value below 2^256 to canonical form. */
 export function toWord(value: bigint): Word {
-  return value <= SAFE_BIG ? Number(value) : value
+  return value <= SAFE_BIG ? lowBits(value) : value
 }
 
 /** Any value modulo 2^256. */
 function wrapWord(value: bigint): Word {
-  return toWord(BigInt.asUintN(256, value))
+  return toWord(value >= 0n && value < MODULUS ? value : value & MASK)
 }
 
 export function fromWord(word: Word): bigint {
-  return typeof word === 'number' ? BigInt(word) : word
+  if (typeof word !== 'number') return word
+  if (word < SMALL.length) return SMALL[word]!
+  CONVERTER.setUint32(0, word / LIMB)
+  CONVERTER.setUint32(4, word)
+  return CONVERTER.getBigUint64(0)
 }
 
 /** The low 53 bits of a word. */
 function lowBits(word: Word): number {
-  return typeof word === 'number' ? word : Number(BigInt.asUintN(BITS_OF_NUMBER, word))
+  if (typeof word === 'number') return word
+  CONVERTER.setBigUint64(0, word)
+  const high = CONVERTER.getUint32(0) & 0x1f_ffff
+  const low = CONVERTER.getUint32(4)
+  return high === 0 ? low : high * LIMB + low
 }
 
 /** The low 32 bits. */
 export function lowInt32(word: Word): number {
-  return typeof word === 'number' ? word >>> 0 : Number(BigInt.asUintN(32, word))
+  return lowBits(word) >>> 0
 }
 
+const isNegative = (word: Word): word is bigint => typeof word !== 'number' && word >= SIGN
+
 function signed(word: Word): bigint {
-  return BigInt.asIntN(256, fromWord(word))
+  return isNegative(word) ? word - MODULUS : fromWord(word)
 }
 
 export function add(a: Word, b: Word): Word {
@@ -59,8 +77,9 @@ export function add(a: Word, b: Word): Word {
 
 export function sub(a: Word, b: Word): Word {
   if (typeof a === 'number' && typeof b === 'number')
-    return a >= b ? a - b : MODULUS - BigInt(b - a)
-  return wrapWord(fromWord(a) - fromWord(b))
+    return a >= b ? a - b : MODULUS - fromWord(b - a)
+  const difference = fromWord(a) - fromWord(b)
+  return toWord(difference < 0n ? difference + MODULUS : difference)
 }
 
 export function mul(a: Word, b: Word): Word {
@@ -145,8 +164,10 @@ export function significantBytes(word: Word): number {
 
 /** Extends the sign of byte `size`, counted from the lowest. */
 export function signextend(size: Word, x: Word): Word {
-  if (size >= 31) return x
-  return wrapWord(BigInt.asIntN(8 * (Number(size) + 1), fromWord(x)))
+  if (typeof size !== 'number' || size >= 31) return x
+  const bits = 8 * (size + 1)
+  if (typeof x === 'number' && x < POWERS_OF_2[bits - 1]!) return x
+  return wrapWord(BigInt.asIntN(bits, fromWord(x)))
 }
 
 export function lt(a: Word, b: Word): boolean {
@@ -158,7 +179,7 @@ export function gt(a: Word, b: Word): boolean {
 }
 
 export function slt(a: Word, b: Word): boolean {
-  return typeof a === 'number' && typeof b === 'number' ? a < b : signed(a) < signed(b)
+  return isNegative(a) === isNegative(b) ? a < b : isNegative(a)
 }
 
 export function sgt(a: Word, b: Word): boolean {
@@ -177,6 +198,7 @@ export function and(a: Word, b: Word): Word {
   if (typeof a === 'number' || typeof b === 'number') {
     const x = lowBits(a)
     const y = lowBits(b)
+    if (x <= INT31 || y <= INT31) return x & y
     return (Math.floor(x / LIMB) & Math.floor(y / LIMB)) * LIMB + ((x & y) >>> 0)
   }
   return toWord(a & b)
@@ -198,9 +220,9 @@ export function xor(a: Word, b: Word): Word {
 
 /** The lowest `bits` bits. */
 export function truncate(bits: number, a: Word): Word {
-  return typeof a === 'number' && bits >= BITS_OF_NUMBER
-    ? a
-    : toWord(BigInt.asUintN(bits, fromWord(a)))
+  if (typeof a === 'number') return bits >= BITS_OF_NUMBER ? a : a % POWERS_OF_2[bits]!
+  const mask = LOW_MASKS[bits]!
+  return a <= mask ? a : toWord(a & mask)
 }
 
 export function not(a: Word): Word {
@@ -214,17 +236,17 @@ export function byte(n: Word, x: Word): Word {
 }
 
 export function shl(n: Word, x: Word): Word {
-  if (n >= 256) return 0
+  if (typeof n !== 'number' || n >= 256) return 0
   if (typeof x === 'number' && n < BITS_OF_NUMBER) {
-    const product = x * 2 ** Number(n)
+    const product = x * POWERS_OF_2[n]!
     if (product <= SAFE) return product
   }
   return wrapWord(fromWord(x) << fromWord(n))
 }
 
 export function shr(n: Word, x: Word): Word {
-  if (n >= 256) return 0
-  if (typeof x === 'number') return Math.floor(x / 2 ** Number(n))
+  if (typeof n !== 'number' || n >= 256) return 0
+  if (typeof x === 'number') return Math.floor(x / POWERS_OF_2[n]!)
   return toWord(x >> fromWord(n))
 }
 

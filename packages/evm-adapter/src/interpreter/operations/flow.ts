@@ -3,43 +3,18 @@
  * @module
  */
 import type { VmStatus } from '@bcos-ts/protocol/ports'
-import type { Frame, Instruction } from '../machine.ts'
+import type { Frame } from '../machine.ts'
 import type { Word } from '../words.ts'
 import { toAddress } from './environment.ts'
 
 export const stop = (frame: Frame): void => frame.stop('success')
 export const invalid = (frame: Frame): void => frame.stop('badInstruction')
-export const push = (frame: Frame, { value }: Instruction): void => frame.push(value)
-export const drop = (frame: Frame): void => void frame.pop()
-
-export const dup =
-  (depth: number) =>
-  (frame: Frame): void => {
-    frame.push(frame.stack[frame.depth - depth]!)
-  }
-
-export const swap =
-  (depth: number) =>
-  (frame: Frame): void => {
-    const { stack } = frame
-    const top = frame.depth - 1
-    const other = stack[top - depth]!
-    stack[top - depth] = stack[top]!
-    stack[top] = other
-  }
 
 /** Continues at a JUMPDEST, or ends the frame for an invalid target. */
 export function jumpTo(frame: Frame, target: Word): void {
   const segment = frame.program.target(target)
   if (segment < 0) frame.stop('badJump')
   else frame.segment = segment
-}
-
-export const jump = (frame: Frame): void => jumpTo(frame, frame.pop())
-
-export function jumpi(frame: Frame): void {
-  const target = frame.pop()
-  if (frame.pop() !== 0) jumpTo(frame, target)
 }
 
 const end =
