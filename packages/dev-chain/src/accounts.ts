@@ -4,7 +4,7 @@
  */
 import { createHmac, pbkdf2Sync } from 'node:crypto'
 import { bigIntToBytes, bytesToBigInt, concatBytes, fromHex, toHex } from '@bcos-ts/common'
-import { devAccountOf } from '@bcos-ts/node/internal'
+import { devAccountOf } from '@bcos-ts/node/internal/dev'
 import type { Address, CryptoSuite, KeyPair } from '@bcos-ts/protocol'
 
 /** Publicly known. */

@@ -18,7 +18,7 @@ import {
   type LoadedParts,
   openChain,
   serviceOfGroups,
-} from '@bcos-ts/node/internal'
+} from '@bcos-ts/node/internal/dev'
 import {
   type Address,
   BINARY_VERSION,

@@ -8,7 +8,7 @@ import {
   systemRandom,
   systemTimers,
 } from '@bcos-ts/common/internal'
-import { type DevNode, loadParts, observation } from '@bcos-ts/node/internal'
+import { type DevNode, loadParts, observation } from '@bcos-ts/node/internal/dev'
 import { ChannelServer } from '@bcos-ts/rpc/channel'
 import { HttpServer } from '@bcos-ts/rpc/http'
 import { JsonRpc, type OwnEthereumMethod } from '@bcos-ts/rpc/internal'

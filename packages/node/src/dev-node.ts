@@ -21,8 +21,6 @@ import {
   systemClock,
   systemRandom,
   systemTimers,
-  toHex,
-  utf8,
 } from '@bcos-ts/common/internal'
 import type { CryptoSuite } from '@bcos-ts/crypto'
 import { createNodeSuites } from '@bcos-ts/crypto/node'
@@ -37,6 +35,7 @@ import { ChannelServer } from '@bcos-ts/rpc/channel'
 import { HttpServer } from '@bcos-ts/rpc/http'
 import { WebSocketListener } from '@bcos-ts/rpc/websocket'
 import type { ServerServices } from './create-node.ts'
+import { type DevAccount, devAccountOf } from './dev-account.ts'
 import { type MemoryNode, memoryNodes } from './memory-nodes.ts'
 import { observation } from './observation.ts'
 import { checkAtStart, loadParts } from './parts/load-parts.ts'
@@ -83,15 +82,6 @@ export interface DevNodeInit extends Omit<StartOptions, 'ports' | 'cores'> {
   readonly hasCppMembers?: boolean
   /** `false` commits what `tx_execute.refuse_undone_writes` refuses, as C++ sealers do. @default true */
   readonly refusesUndoneWrites?: boolean
-}
-
-/** The keys are the same in every development chain and publicly known. */
-export interface DevAccount {
-  /** 40 hexadecimal digits. */
-  readonly address: string
-  /** With `0x`, as in every answer of the SDK. */
-  readonly address0x?: string
-  readonly secretKey: Uint8Array
 }
 
 /** A running development chain. */
@@ -201,12 +191,4 @@ function channelOver(http: HttpServer, { rpc, node, logger }: ServerServices): C
     { listeners: [new WebSocketListener({ http }, { logger })] },
     { rpc, node, clock: systemClock, timers: systemTimers, random: systemRandom, logger },
   )
-}
-
-/** An account of every development chain with this suite. */
-export function devAccountOf(suite: CryptoSuite, index: number): DevAccount {
-  const secretKey = suite.hash(utf8(`bcos-ts dev account ${index}`))
-  const { publicKey } = suite.keyPair(secretKey)
-  const address = toHex(suite.address(publicKey))
-  return { address, address0x: `0x${address}`, secretKey }
 }

@@ -25,7 +25,8 @@ export {
   type NodeOptions,
   type ServerServices,
 } from './create-node.ts'
-export { type DevAccount, type DevNode, type DevNodeInit, startDevNode } from './dev-node.ts'
+export type { DevAccount } from './dev-account.ts'
+export { type DevNode, type DevNodeInit, startDevNode } from './dev-node.ts'
 export { type Chain, type ChainInit, openChain } from './execution.ts'
 export { FileGroupRegistry, groupRegistryOf } from './groups/file-registry.ts'
 export type { GroupRegistry } from './groups/group-registry.ts'

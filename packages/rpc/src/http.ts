@@ -14,7 +14,7 @@
  */
 import { Buffer } from 'node:buffer'
 import { type EventEmitter, once } from 'node:events'
-import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http'
+import type { IncomingMessage, Server, ServerResponse } from 'node:http'
 import type { Socket } from 'node:net'
 import type { Duplex } from 'node:stream'
 import {
@@ -55,6 +55,9 @@ import { WebOrigins } from './web-origins.ts'
 
 export type { Download, Probe } from './http-pages.ts'
 export type { ManagementAccess } from './management-access.ts'
+
+/** An import of `node:http` reads all its exports, and so loads a whole client of WebSocket. */
+const { createServer } = process.getBuiltinModule('node:http')
 
 const BODY_BYTES_MAX = 16_777_216
 /** A client can read a refusal only after it has sent its whole request, so this multiple of the limit is read and ignored. */

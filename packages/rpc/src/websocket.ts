@@ -16,7 +16,6 @@
  * ```
  * @module
  */
-import { STATUS_CODES } from 'node:http'
 import type { Duplex } from 'node:stream'
 import {
   ACCEPT_LIMITS_DEFAULT,
@@ -336,6 +335,6 @@ function refuse(
   const retry = status === 429 ? `Retry-After: ${retryAfterSeconds}\r\n` : ''
   socket.once('finish', () => socket.destroy())
   socket.end(
-    `HTTP/1.1 ${status} ${STATUS_CODES[status]}\r\n${retry}Connection: close\r\nContent-Length: ${utf8(body).length}\r\n\r\n${body}`,
+    `HTTP/1.1 ${status} ${process.getBuiltinModule('node:http').STATUS_CODES[status]}\r\n${retry}Connection: close\r\nContent-Length: ${utf8(body).length}\r\n\r\n${body}`,
   )
 }

@@ -3,7 +3,7 @@
  * @module
  */
 import { once } from 'node:events'
-import { createServer, type IncomingMessage, type ServerResponse } from 'node:http'
+import type { IncomingMessage, ServerResponse } from 'node:http'
 import { BcosError, fromUtf8Document, listenAdvice, messageOf } from '@bcos-ts/common/internal'
 import { readBodyBytes } from './body-bytes.ts'
 
@@ -77,6 +77,7 @@ export async function serveHttp(
     maxHeaderSize: init.headerBytesMax,
     connectionsCheckingInterval: Math.min(deadlineMs, 1000),
   }
+  const { createServer } = process.getBuiltinModule('node:http')
   const server = createServer(options, (request, response) => {
     // A handler may take longer. Only a client that does not read is disconnected.
     response.setTimeout(stallMs, () => response.writableLength > 0 && response.destroy())

@@ -1,7 +1,6 @@
 import { isIP } from 'node:net'
 import { toHex } from '@bcos-ts/common'
 import { DEV_CHAIN_ID, startDevChain } from '@bcos-ts/dev-chain/internal'
-import { startDevNode } from '@bcos-ts/node'
 import { ETHEREUM_CHAIN_ID_MAX } from '@bcos-ts/protocol/internal/ethereum'
 import { extensionsOfNewGroup } from '@bcos-ts/protocol/internal/groups'
 import {
@@ -12,7 +11,7 @@ import {
   type Terminal,
   UsageError,
   visible,
-} from '@bcos-ts/shell/internal'
+} from '@bcos-ts/shell/internal/process'
 import { stopSignal } from '../stop-signal.ts'
 import type { CommandContext } from './context.ts'
 import { chosenExtensions, withExtensionFlags } from './extension-flags.ts'
@@ -105,7 +104,8 @@ async function run(terminal: Terminal, options: DevOptions): Promise<number> {
     )
   const extensions = extensionsIn(options)
   const hasSnapshots = ethereum || options.snapshots === true
-  const chain = await (hasSnapshots ? startDevChain : startDevNode)({
+  const start = hasSnapshots ? startDevChain : (await import('@bcos-ts/node')).startDevNode
+  const chain = await start({
     port: parseCount(port, '--port', { min: 0, max: PORT_MAX }),
     accountCount: parseCount(accounts, '--accounts', { min: 0, max: ACCOUNTS_MAX }),
     parts,

@@ -6,7 +6,7 @@
 import { Buffer } from 'node:buffer'
 import { createPublicKey } from 'node:crypto'
 import { readFileSync } from 'node:fs'
-import { get as getPlain, type IncomingMessage } from 'node:http'
+import type { IncomingMessage } from 'node:http'
 import { get as getSecure } from 'node:https'
 import { messageOf, recordOf, textOfFile, type Timers } from '@bcos-ts/common/internal'
 import { pemOfFile } from '@bcos-ts/crypto/certificate'
@@ -108,7 +108,7 @@ async function download(
   const headers = { accept: 'application/json, application/jwk-set+json', 'user-agent': 'bcos-ts' }
   let url = new URL(keys)
   for (let count = 0; count < REQUESTS_MAX; count++) {
-    const get = url.protocol === 'https:' ? getSecure : getPlain
+    const get = url.protocol === 'https:' ? getSecure : process.getBuiltinModule('node:http').get
     const answer = await new Promise<IncomingMessage>((resolve, reject) => {
       get(url, { ...trust, headers, signal }, resolve).on('error', reject)
     })
