@@ -4,7 +4,9 @@ import { existsSync } from 'node:fs'
 import module from 'node:module'
 
 // The second start of a command need not compile its code again.
-module.enableCompileCache()
+const { directory } = module.enableCompileCache()
+// Threads use this cache only if the environment names it.
+if (directory !== undefined) process.env.NODE_COMPILE_CACHE ??= directory
 
 if (existsSync(new URL('../dist/run-process.js', import.meta.url))) {
   const { runProcess } = await import('../dist/run-process.js')

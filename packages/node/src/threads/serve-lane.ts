@@ -1,9 +1,9 @@
 import { dirname } from 'node:path'
-import { entryCipherOf, historyOf, serveDataJob } from '@bcos-ts/chain-data/internal'
+import { entryCipherOf, historyOf } from '@bcos-ts/chain-data/internal/reader'
 import type { WorkerChannel } from '@bcos-ts/common/internal'
 import { type Served, serveThread } from '@bcos-ts/common/internal/threads'
 import { createNodeSuites } from '@bcos-ts/crypto/node'
-import { type IndexOwner, serveIndexThread } from '@bcos-ts/indexer/internal'
+import type { IndexOwner } from '@bcos-ts/indexer/internal'
 import type { NativeContract } from '@bcos-ts/precompiled'
 import { createHiddenTransferVerifier } from '@bcos-ts/privacy'
 import { DEFAULT_RULES } from '@bcos-ts/protocol/internal'
@@ -42,10 +42,12 @@ async function open(
     case 'storage':
       return serveLevelWriter(place)
     case 'index': {
+      const { serveIndexThread } = await import('@bcos-ts/indexer/internal')
       const { indexPlaceOf } = await import('../groups/open-index.ts')
       return serveIndexThread({ ...indexPlaceOf(data.settings, place.cipher), suite }, owner)
     }
     case 'job': {
+      const { serveDataJob } = await import('@bcos-ts/chain-data/internal')
       const storage = await engineOf(data, parts)
       return serveDataJob(data.job, { ...place, rules }, (at) => storage.openReader!(at), suite)
     }
