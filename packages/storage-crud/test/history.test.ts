@@ -196,23 +196,24 @@ describe('the cache of a reader', () => {
     await storage.stop()
   })
 
-  it.each([true, false])(
-    'gives the rows of each block (with a history: %s)',
-    async (hasHistory) => {
-      const storage = await open(createMemoryStorage())
-      const cache = new ReadCache(hasHistory ? new HistoryReader({ path }) : undefined)
-      const reads: string[] = []
-      const view = {
-        committedBlock: () => storage.committedBlock(),
-        select: (table: string, key: string) => (reads.push(key), storage.select(table, key)),
-      }
-      const steps = [2, 0, 1, 1, 3, 9, 0, 30]
-      for (const blocks of [...steps, 70]) {
-        await grow(storage, blocks)
-        expect(stateOf(cache.over(view))).toEqual(stateOf(storage))
-      }
-      expect(reads.filter((key) => key === 'never')).toHaveLength(hasHistory ? 2 : 7)
-      await storage.stop()
-    },
-  )
+  it.each([
+    { hasHistory: true, keysMax: Infinity, starts: 2 },
+    { hasHistory: true, keysMax: 0, starts: 5 },
+    { hasHistory: false, keysMax: Infinity, starts: 7 },
+  ])('gives the rows of each block, %o', async ({ hasHistory, keysMax, starts }) => {
+    const storage = await open(createMemoryStorage())
+    const cache = new ReadCache(hasHistory ? new HistoryReader({ path }) : undefined, keysMax)
+    const reads: string[] = []
+    const view = {
+      committedBlock: () => storage.committedBlock(),
+      select: (table: string, key: string) => (reads.push(key), storage.select(table, key)),
+    }
+    const steps = [2, 0, 1, 1, 3, 9, 0, 30]
+    for (const blocks of [...steps, 70]) {
+      await grow(storage, blocks)
+      expect(stateOf(cache.over(view))).toEqual(stateOf(storage))
+    }
+    expect(reads.filter((key) => key === 'never')).toHaveLength(starts)
+    await storage.stop()
+  })
 })

@@ -36,12 +36,13 @@ export function worldsAfter(
   isHidden: (table: string, key: ByteText) => boolean = () => false,
 ): () => TrackedWorld {
   const stored = source.rowsAt(block)
-  const known = new Map<string, readonly StoredRow[]>()
+  const known = new Map<string, Map<ByteText, readonly StoredRow[]>>()
   const select: Rows['select'] = (table, key) => {
     if (isHidden(table, key)) return []
-    const name = `${table.length} ${table}${key}`
-    const rows = known.get(name) ?? stored.select(table, key)
-    known.set(name, rows)
+    let ofTable = known.get(table)
+    if (ofTable === undefined) known.set(table, (ofTable = new Map()))
+    let rows = ofTable.get(key)
+    if (rows === undefined) ofTable.set(key, (rows = stored.select(table, key)))
     return rows
   }
   const hashOf = (number: number): Uint8Array | undefined => {

@@ -96,6 +96,7 @@ function rowsAfter(
 ): readonly StoredRow[] {
   const { table, key } = latest
   let { rows } = latest
+  if (lastWrite(rows) <= block) return rows
   let next = block + 1
   for (let last = lastWrite(rows); last >= next; last = Math.min(last - 1, lastWrite(rows))) {
     const first = recordOf(next).undoOf(table, key)

@@ -1,5 +1,5 @@
 /**
- * A row cache for a thread that only reads a database server. The history of state tells which keys a block has
+ * A row cache for a thread that only reads the database. The history of state tells which keys a block has
  * written, so the cache outlasts commits, and the writer does no work for it.
  * @module
  */
@@ -39,13 +39,18 @@ export class ReadCache {
   /** The first keys among them that came from the server. */
   missed: TableKey[] = []
   readonly #history: HistoryReader | undefined
+  readonly #followedKeysMax: number
   readonly #cached = new LruMap<string, Cached>(BYTES_MAX, ({ bytes }) => bytes)
   /** Every cached row is that of the state after this block. */
   #block = -1
   #guesses: { singleReads: number; view?: View; readonly keys: Map<string, TableKey> } | undefined
 
-  /** Without a history, rows are kept until the next block. */
-  constructor(history: HistoryReader | undefined) {
+  /**
+   * Without a history, rows are kept until the next block. The cache also starts empty when the new blocks have written
+   * more than `followedKeysMax` keys.
+   */
+  constructor(history: HistoryReader | undefined, followedKeysMax: number = Infinity) {
+    this.#followedKeysMax = followedKeysMax
     this.#history = history
   }
 
@@ -122,10 +127,12 @@ export class ReadCache {
     const count = block - this.#block
     if (count === 0 || this.#cached.isEmpty) return true
     if (this.#history === undefined || count < 0 || count > FOLLOWED_BLOCKS_MAX) return false
+    let followed = 0
     try {
       for (let number = this.#block + 1; number <= block; number++) {
+        if (followed > this.#followedKeysMax) return false
         for (const [table, keys] of this.#history.writtenKeys(number, view))
-          this.#forget(table, keys.keys())
+          followed += this.#forget(table, keys.keys())
       }
       return true
     } catch (error) {
@@ -134,7 +141,13 @@ export class ReadCache {
     }
   }
 
-  #forget(table: string, keys: Iterable<string>): void {
-    for (const key of keys) this.#cached.delete(placeOf(table, key))
+  /** Returns the number of keys. */
+  #forget(table: string, keys: Iterable<string>): number {
+    let count = 0
+    for (const key of keys) {
+      this.#cached.delete(placeOf(table, key))
+      count += 1
+    }
+    return count
   }
 }

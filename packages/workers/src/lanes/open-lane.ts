@@ -31,6 +31,9 @@ import { inspectUntil, sourceOf } from './inspected-state.ts'
 import { type CallAnswer, type CallJob, type InspectingLane, type Lane, takeUnit } from './lane.ts'
 import { withCachedSystemRows } from './system-rows.ts'
 
+/** Reading the rows of an embedded database again costs less than following many full blocks. */
+const FOLLOWED_KEYS_MAX = 4096
+
 /** The parts of a lane. They must be the same as those of the node's own thread. */
 export interface LaneInit {
   readonly reader: StorageReader
@@ -39,7 +42,7 @@ export interface LaneInit {
   readonly stateHash: (message: Uint8Array) => Uint8Array
   /** Without it, only the latest state can be inspected. */
   readonly history?: HistoryPlace | undefined
-  /** Whether a read waits for a database server. Calls then have a row cache. @default false */
+  /** Whether a read waits for a database server. Calls then guess rows, to read many at once. @default false */
   readonly isRemote?: boolean | undefined
 }
 
@@ -60,14 +63,17 @@ class Overtaken extends RangeError {
 class LaneServer implements InspectingLane {
   readonly #init: LaneInit
   readonly #history: HistoryReader | undefined
-  readonly #cache: ReadCache | undefined
+  readonly #cache: ReadCache
   /** Of the current job. */
   #view: StorageSnapshot | undefined
 
   constructor(init: LaneInit) {
     this.#init = init
     this.#history = init.history && new HistoryReader(init.history)
-    this.#cache = init.isRemote === true ? new ReadCache(this.#history) : undefined
+    this.#cache = new ReadCache(
+      this.#history,
+      init.isRemote === true ? Infinity : FOLLOWED_KEYS_MAX,
+    )
   }
 
   run(job: Uint8Array, units: Int32Array, cells?: LentCells): Uint8Array {
@@ -100,7 +106,7 @@ class LaneServer implements InspectingLane {
   }
 
   #rowsOf(view: StorageSnapshot, deadline: Deadline): Pick<StorageSnapshot, 'select'> {
-    return { select: selectWithin(this.#cache?.over(view) ?? view, deadline) }
+    return { select: selectWithin(this.#cache.over(view), deadline) }
   }
 
   inspect(job: Inspection, limitMs: number, memoryMiB?: number): CallAnswer<InspectionResult> {
@@ -118,7 +124,7 @@ class LaneServer implements InspectingLane {
   prefetch(keys: readonly TableKey[], limitMs: number): CallAnswer<void> {
     return this.#timed({ limitMs }, (deadline) => {
       this.#view = this.#init.reader.latest()
-      this.#cache?.load(this.#view, keys, () => deadline.check())
+      this.#cache.load(this.#view, keys, () => deadline.check())
     })
   }
 
@@ -130,19 +136,20 @@ class LaneServer implements InspectingLane {
 
   #guessing<T>(limits: CallLimits, work: (deadline: Deadline) => T): CallAnswer<T> {
     const [cache, { limitMs }] = [this.#cache, limits]
-    if (cache === undefined) return this.#timed(limits, work)
+    if (this.#init.isRemote !== true) return this.#timed(limits, work)
     return this.#timed(limits, (deadline) => withGuessedReads(work, { cache, deadline, limitMs }))
   }
 
   #timed<T>(limits: CallLimits, work: (deadline: Deadline) => T): CallAnswer<T> {
     // oxlint-disable-next-line no-restricted-properties -- a measurement that is only reported
     const start = performance.now()
-    this.#cache?.resetCounts()
+    this.#cache.resetCounts()
     try {
       const result = runWithin(limits, work)
       // oxlint-disable-next-line no-restricted-properties -- a measurement that is only reported
       const ms = performance.now() - start
-      return { type: 'done', result, ms, reads: this.#cache?.reads, missed: this.#cache?.missed }
+      const { reads, missed } = this.#cache
+      return { type: 'done', result, ms, ...(this.#init.isRemote === true && { reads, missed }) }
     } catch (error) {
       if (error instanceof Overtaken) return { type: 'overtaken' }
       if (isBcosError(error, 'EXECUTOR_CALL_TOO_LONG')) return { type: 'tooLong' }
