@@ -7,6 +7,7 @@ import {
   type StateTables,
 } from '@bcos-ts/protocol/internal/ports'
 import { NOTE_OWN_TABLE } from '../contracts/rows.ts'
+import { createAttachment } from '../framework/attachment.ts'
 import { isFatal } from '../framework/refusal.ts'
 import { Mistake } from './mistake.ts'
 
@@ -22,7 +23,7 @@ const OF_THE_NODE = new Set([
 
 const isEntry = (value: unknown): value is Entry => typeof Object(value).set === 'function'
 
-const guards = new WeakMap<StateTables, TableGuard>()
+const guardOf = createAttachment<TableGuard>()
 
 /** Stands between custom contracts and the tables of one block, so that a mistake affects only its own call. */
 export class TableGuard {
@@ -43,9 +44,7 @@ export class TableGuard {
   }
 
   static of(tables: StateTables): TableGuard {
-    let guard = guards.get(tables)
-    if (guard === undefined) guards.set(tables, (guard = new TableGuard(tables)))
-    return guard
+    return guardOf(tables, () => new TableGuard(tables))
   }
 
   get isInCall(): boolean {

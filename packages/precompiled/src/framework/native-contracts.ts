@@ -14,6 +14,7 @@ import { InvalidDeclarationError } from '../errors.ts'
 import { rulesInForce } from '../extension-vote.ts'
 import { type Schedule, scheduleOf } from '../versions/schedule.ts'
 import { assertCustomAddress, nativeAddress } from './address.ts'
+import { createAttachment } from './attachment.ts'
 import type { NativeContract } from './declaration.ts'
 import { Dispatcher } from './dispatch.ts'
 import { Session } from './session.ts'
@@ -50,7 +51,7 @@ function assemble(init: NativeContractsInit, isGuarded: boolean): NativeContract
   const dispatchers = new Map<NativeContext['suite'], Dispatcher>()
   const byRules = new Map<VersionRules, Schedule>()
   // Groups with the extension `ethereum` open a session for each transaction on the same tables.
-  const ofTables = new WeakMap<NativeContext['tables'], { gate: Gate; rules: VersionRules }>()
+  const ofTables = createAttachment<{ gate: Gate; rules: VersionRules }>()
   return {
     open(context: NativeContext): NativeSession {
       // Contracts get the conditions of 2.x, also without an executor.
@@ -60,12 +61,10 @@ function assemble(init: NativeContractsInit, isGuarded: boolean): NativeContract
         dispatcher = new Dispatcher(context.suite, all)
         dispatchers.set(context.suite, dispatcher)
       }
-      let known = ofTables.get(context.tables)
-      if (known === undefined) {
-        known = { gate: new Gate(context, administrative), rules: rulesInForce(context) }
-        ofTables.set(context.tables, known)
-      }
-      const { gate, rules } = known
+      const { gate, rules } = ofTables(context.tables, () => ({
+        gate: new Gate(context, administrative),
+        rules: rulesInForce(context),
+      }))
       let schedule = byRules.get(rules)
       if (schedule === undefined) byRules.set(rules, (schedule = scheduleFor(rules, init)))
       const guard = isGuarded ? TableGuard.of(context.tables) : undefined
