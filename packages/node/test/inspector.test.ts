@@ -290,5 +290,29 @@ describe.each([{ hasExtension: false }, { hasExtension: true }])(
         openInspector(chain.inspected!, 60_000).traceCall(flood, { name: 'callTracer' }),
       ).rejects.toMatchObject({ code: 'EXECUTOR_TRACE_TOO_LARGE' })
     })
+
+    it('gives the rows of each new block on a thread that has cached the old ones', async () => {
+      const threads = openCalls(
+        {
+          thread: { suiteName: 'standard', path, isFreeStorage: false },
+          entry: LANE_THREAD,
+          hasInlineCalls: false,
+        },
+        { ...chain, timers: systemTimers, logger: silentLogger },
+      )
+      try {
+        for (const blocks of [1, 1, 2, 2 * HISTORY]) {
+          for (let i = 0; i < blocks; i++) await chain.send(box, call('add(uint256)', 1n))
+          const block = chain.store.height()
+          const value = await inspector.storage(box, 0n, block)
+          const request = { from: FROM, to: box, value: 0n, data: call('value()') }
+          const { output } = await threads.call(request)
+          expect(bytesToBigInt(output)).toBe(value)
+          expect(await threads.inspector!.storage(box, 0n, block - 1)).toBe(value - 1n)
+        }
+      } finally {
+        await threads.stop()
+      }
+    })
   },
 )
