@@ -53,13 +53,14 @@ export function withConsoleLog(
   onLog: (line: string) => void,
 ): VirtualMachine {
   const inner = vm.ofEthereum?.()
-  const types = typesBySelector(suite)
+  let types: ReadonlyMap<string, Types> | undefined
   const watched = (frame: VmFrame): VmFrame => ({
     resume: (result) => frame.resume(result),
     run: () => {
       const turn = frame.run()
       if (turn.type === 'call' && turn.message.codeAddress === ADDRESS) {
         const { data } = turn.message
+        types ??= typesBySelector(suite)
         onLog(lineOf(data, types.get(toHex(data.subarray(0, 4)))))
       }
       return turn

@@ -27,7 +27,9 @@ export function queryOf(request: Request): URLSearchParams {
 export function tokenOf(request: Request): string | undefined {
   const { authorization = '', 'x-access-token': own } = request.headers
   if (typeof own === 'string') return own
-  return /^bearer +(\S+)$/i.exec(authorization)?.[1] ?? queryOf(request).get('token') ?? undefined
+  const bearer = /^bearer +(\S+)$/i.exec(authorization)?.[1]
+  if (bearer !== undefined || request.url?.includes('?') !== true) return bearer
+  return queryOf(request).get('token') ?? undefined
 }
 
 /** Whether the sender is on this machine, and shows no sign of being a proxy. */
