@@ -3,7 +3,13 @@
  * @module
  */
 import { equalBytes } from '@bcos-ts/common'
-import type { CallTracer, FrameEnd, StopReason, World } from '@bcos-ts/executor/internal'
+import type {
+  CallTracer,
+  FrameEnd,
+  SpareGasTracer,
+  StopReason,
+  World,
+} from '@bcos-ts/executor/internal'
 import { type Address, type LogEntry, TransactionStatus as Status } from '@bcos-ts/protocol'
 import { NATIVE_CODE, newerInstructionIn } from '@bcos-ts/protocol/internal/ethereum'
 import type { VmMessage, VmStatus } from '@bcos-ts/protocol/ports'
@@ -54,6 +60,8 @@ export class FrameWatcher implements CallTracer {
   failures = ''
   /** Set by a native contract that fails, until its frame ends. */
   thrownNow: Thrown | undefined
+  /** Present during the first run of an estimate. */
+  estimate: SpareGasTracer | undefined
   #origin: Origin | undefined
   /** The address that the running frame has last looked up, if no frame has begun or ended since. */
   #lookedUp: Address | undefined
@@ -86,6 +94,7 @@ export class FrameWatcher implements CallTracer {
   enter(message: VmMessage): void {
     this.#open.push(message)
     this.#lookedUp = undefined
+    this.estimate?.enter(message)
     if (message.depth > 0) this.messages?.push(message)
     const { codeAddress } = message
     if (codeAddress.startsWith(LOW_ADDRESS)) this.advice ??= this.#adviceOnCallee(codeAddress)
@@ -106,7 +115,17 @@ export class FrameWatcher implements CallTracer {
     this.advice ??= adviceOnCode(reason, code)
   }
 
-  exit({ status, output }: FrameEnd): void {
+  spares(gas: number): void {
+    this.estimate?.spares(gas)
+  }
+
+  forwards(paid: number, available: number): void {
+    this.estimate?.forwards(paid, available)
+  }
+
+  exit(end: FrameEnd): void {
+    const { status, output } = end
+    this.estimate?.exit(end)
     const message = this.#open.pop()
     const sought = this.#lookedUp
     this.#lookedUp = undefined
