@@ -1,5 +1,6 @@
 /** Old events come from the index of the node, and are the same as those of the receipts. */
-import { recordOf } from '@bcos-ts/common/internal'
+import { recordOf, to0x, utf8 } from '@bcos-ts/common/internal'
+import { standardSuite } from '@bcos-ts/crypto'
 import { beforeAll, beforeEach, describe, expect, it } from 'vitest'
 import { compileText } from '../../solidity/src/compile.ts'
 import { RpcError } from '../src/errors.ts'
@@ -15,6 +16,7 @@ contract Clock {
   function run(uint256 count) public { emit Tock(-1); for (uint256 i = 0; i < count; i++) emit Tick(i); }
 }`
 const RECEIPTS = 'getBatchReceiptsByBlockNumberAndRange'
+const TICK = to0x(standardSuite.hash(utf8('Tick(uint256)')))
 const BOTH = ['Tick', 'Tock']
 
 type Change = (
@@ -91,7 +93,7 @@ describe('a search of old events', () => {
   const upTo = (block: number, { items }: Readonly<Record<string, unknown>>) =>
     [items].flat().filter((item) => Number(recordOf(item)['blockNumber']) <= block)
   it.each<[string, Change]>([
-    ['is behind', (page) => ({ items: upTo(3, page), next: null, indexedBlock: 3 })],
+    ['is behind', (page) => ({ ...page, items: upTo(3, page), next: null, indexedBlock: 3 })],
     ['is empty', () => ({ items: [], next: null, indexedBlock: -1 })],
     ['has a new kind of gap', (page) => ({ ...page, items: [], gaps: [{ kind: 'lost' }] })],
     ['is refused to the token', refusing(-100_021)],
@@ -106,20 +108,18 @@ describe('a search of old events', () => {
   })
 
   it('drops an answer of the index if the chain has changed during the search', async () => {
-    const transport = httpTransport({ url: chain.url })
-    let isChanged = false
-    const request = async (method: string, params: readonly unknown[]): Promise<unknown> => {
-      const answer = await transport.request(method, params)
-      if (method === 'findEvents') {
-        isChanged = true
-        return { ...recordOf(answer), items: [] }
-      }
-      if (method !== 'getBlockHashByNumber' || !isChanged) return answer
-      isChanged = false
-      return `0x${'ab'.repeat(32)}`
-    }
-    const clock = new Contract(address, { client: clientOf({ ...transport, request }), abi })
+    const { clock } = reader((page, { event, toBlock }) =>
+      event === TICK
+        ? { ...page, items: [], blockHashes: { [Number(toBlock)]: `0x${'ab'.repeat(32)}` } }
+        : page,
+    )
+    expect(await clock.pastEvents(BOTH)).toEqual(expected)
+  })
+
+  it('asks for no hash of a block, and once for the height', async () => {
+    const { clock, count } = reader()
     expect(await clock.pastEvents('Tock')).toHaveLength(9)
+    expect(['findEvents', 'getBlockNumber', 'getBlockHashByNumber'].map(count)).toEqual([1, 1, 0])
   })
 
   it('does not trust the index in a client that verifies', async () => {

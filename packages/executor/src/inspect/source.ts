@@ -26,8 +26,8 @@ export interface InspectionSource {
 export type TrackedWorld = World & { readonly tables: TrackedTables }
 
 /**
- * Returns a function that opens a fresh execution environment on the state after `block`. All these environments share
- * one row cache.
+ * Returns a function that opens a fresh execution environment on the state after `block`. Most inspections need
+ * only one. All later ones share a row cache.
  */
 export function worldsAfter(
   source: InspectionSource,
@@ -36,9 +36,11 @@ export function worldsAfter(
   isHidden: (table: string, key: ByteText) => boolean = () => false,
 ): () => TrackedWorld {
   const stored = source.rowsAt(block)
+  let opened = 0
   const known = new Map<string, Map<ByteText, readonly StoredRow[]>>()
   const select: Rows['select'] = (table, key) => {
     if (isHidden(table, key)) return []
+    if (opened < 2) return stored.select(table, key)
     let ofTable = known.get(table)
     if (ofTable === undefined) known.set(table, (ofTable = new Map()))
     let rows = ofTable.get(key)
@@ -52,6 +54,7 @@ export function worldsAfter(
   const parentHash = hashOf(block)
   assert(parentHash !== undefined, 'a block with a known state has a hash')
   return () => {
+    opened += 1
     const tables = source.tablesOn({ select }, block)
     const world = openWorld(source.world, { header, tables, parentHash, hashOf })
     return { ...world, tables, deadline: source.deadline }

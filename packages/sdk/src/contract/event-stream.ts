@@ -8,6 +8,7 @@ import type { Abi } from '@bcos-ts/protocol/internal/abi'
 import { EventCode } from '@bcos-ts/protocol/internal/channel'
 import type { Client } from '../client/client.ts'
 import { EventRefusedError } from '../errors.ts'
+import { EventWatch } from '../subscriptions/event-watch.ts'
 import type { SearchedLogs } from '../subscriptions/index-search.ts'
 import type { EventLog } from '../subscriptions/log-filter.ts'
 import { positionOf } from '../subscriptions/position.ts'
@@ -30,10 +31,12 @@ export interface EventSource {
   readonly decoder: EventDecoder
   readonly suites: readonly CryptoSuite[]
   readonly isUpgradeable: () => Promise<boolean>
+  /** The height that the node has just reported. */
+  readonly height?: number
 }
 
 export function watchContract(
-  { client, address, decoder, suites, isUpgradeable }: EventSource,
+  { client, address, decoder, suites, isUpgradeable, height }: EventSource,
   choice: string | readonly string[],
   listener: (event: ResumableEvent) => void | Promise<void>,
   options: ContractEventsOptions & EventArgumentsOption<Abi, string>,
@@ -49,6 +52,7 @@ export function watchContract(
     ...(from !== undefined && { from }),
     ...(to !== undefined && { to }),
     after,
+    height,
   }
   const mayBeChosen = ({ log, details }: UndecodedLogError<EventLog>): boolean => {
     const topic = to0x(log.topics[0] ?? new Uint8Array())
@@ -102,7 +106,7 @@ export async function searchContract(
     search.stop()
   }
   const search = watchContract(
-    { ...source, suites: [suite] },
+    { ...source, suites: [suite], height },
     choice,
     (one) => void found.push(one),
     { ...options, from, to, onError },
@@ -110,6 +114,6 @@ export async function searchContract(
   await search.ended
   if (failure !== undefined) throw failure
   // A closed client ends the search early, and refuses this request.
-  await client.getBlockNumber()
+  if (search instanceof EventWatch && search.wasStopped) await client.getBlockNumber()
   return found
 }

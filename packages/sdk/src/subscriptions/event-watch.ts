@@ -47,6 +47,8 @@ const NO_INDEX: ReadonlySet<number> = new Set([-32_601, -100_010])
  * The position of the last reported log is kept, so that a search can start again with the last block.
  */
 export class EventWatch implements Subscription {
+  /** Whether `stop` has ended it before its last block. */
+  wasStopped = false
   #parts: EventWatchParts
   readonly #end: SubscriptionEnd
   #pattern: LogPattern | undefined
@@ -74,6 +76,7 @@ export class EventWatch implements Subscription {
   }
 
   stop(): void {
+    this.wasStopped ||= !this.#end.isOver
     this.#end.finish()
   }
 
@@ -112,6 +115,9 @@ export class EventWatch implements Subscription {
       else this.#end.finish()
       return
     }
+    // A search of existing blocks usually ends here.
+    if (logs.height !== undefined && logs.after === undefined)
+      await this.#catchUp(blockNumber, logs.height)
     const { push } = queries.transport
     if (push === undefined) this.#scan()
     else await this.#search(push)

@@ -4,7 +4,7 @@
  * @module
  */
 import { fromHex } from '@bcos-ts/common'
-import type { EventFilter, IndexedEvent } from '@bcos-ts/protocol/internal/ports'
+import type { EventFilter, IndexedEvent, IndexPage } from '@bcos-ts/protocol/internal/ports'
 import type { GroupQueries } from '../client/group-queries.ts'
 import { address0x } from '../client/hex.ts'
 import { AbandonedBlockError } from '../errors.ts'
@@ -18,6 +18,8 @@ export interface SearchedLogs extends WatchedLogs {
   readonly words?: readonly string[] | undefined
   /** It is asked before the search. If it answers true, any first topic is wanted. */
   readonly needsAllEvents?: () => Promise<boolean>
+  /** The height that the node has just reported. */
+  readonly height?: number | undefined
 }
 
 export interface SearchedBlock {
@@ -26,15 +28,21 @@ export interface SearchedBlock {
 }
 
 /** All wanted logs of the blocks up to `last`. */
-interface Found<TBlock> {
+interface Found {
   readonly logs: readonly EventLog[]
-  readonly last: TBlock
+  readonly last: SearchedBlock
+  /** The hash of the last block of the whole search, as each answer has named it. */
+  readonly anchors: readonly string[]
+}
+
+/** A page of a filter with `blockHashes`. */
+type HashedPage = IndexPage<IndexedEvent> & {
+  readonly blockHashes?: Readonly<Record<number, string>>
 }
 
 const PAGE = 1000
 /** Each first topic needs a query. With more, one query asks for all logs of the contracts. */
 const QUERIES_MAX = 16
-const HASHES_AT_ONCE = 16
 /** With gaps of these kinds, the list of logs is complete up to `indexedBlock`. */
 const HARMLESS_GAP = /^(?:undone|undecoded|behind)$/
 /** As a party, the index also finds an address behind other bytes, which decoders ignore. */
@@ -65,17 +73,15 @@ export class IndexSearch {
   }
 
   /** The logs of existing blocks in order, as far as the index is complete. Throws `SDK_ABANDONED_BLOCK` after a restore. */
-  async *parts(from: number, to: number): AsyncGenerator<Found<SearchedBlock>> {
-    const reads = this.#reads
-    const blockHash = await reads.hash(to)
+  async *parts(from: number, to: number): AsyncGenerator<Found> {
+    let anchor: string | undefined
     while (from <= to) {
       const found = await this.#part(from, to)
       if (found === undefined) return
-      const hash = found.last === to ? blockHash : await reads.hash(found.last)
       // After a restore, the logs and the hashes could be of different chains.
-      if ((await reads.hash(to)) !== blockHash) throw new AbandonedBlockError(to)
-      yield { logs: found.logs, last: { number: found.last, hash } }
-      from = found.last + 1
+      if (found.anchors.some((one) => one !== (anchor ??= one))) throw new AbandonedBlockError(to)
+      yield found
+      from = found.last.number + 1
     }
   }
 
@@ -83,7 +89,7 @@ export class IndexSearch {
    * Searches from block `from` on, and may end before `to`. Returns `undefined` if the index cannot vouch for that block. It
    * uses no cursor, because the next request may reach another node, where the cursor would skip logs.
    */
-  async #part(from: number, to: number): Promise<Found<number> | undefined> {
+  async #part(from: number, to: number): Promise<Found | undefined> {
     const { addresses, topics } = this.#pattern
     const firsts = [...(topics[0] ?? [])].map((topic) => `0x${topic}`)
     const filter = {
@@ -93,42 +99,57 @@ export class IndexSearch {
       toBlock: to,
       order: 'oldest',
       limit: PAGE,
+      blockHashes: true,
     } as const
     const events = firsts.length > 0 && firsts.length <= QUERIES_MAX ? firsts : [undefined]
-    const pages = await Promise.all(
+    const pages: readonly HashedPage[] = await Promise.all(
       events.map((event) => this.#queries.index.events({ ...filter, event })),
     )
-    let last = to
-    for (const { items, next, indexedBlock, gaps = [] } of pages) {
-      if (!(indexedBlock >= from) || gaps.some(({ kind }) => !HARMLESS_GAP.test(kind)))
-        return undefined
-      const cut = next === null ? to : (items.at(-1)?.blockNumber ?? from) - 1
-      last = Math.min(last, cut, indexedBlock)
-    }
+    const last = lastCompleteOf(pages, from, to)
+    if (last === undefined) return undefined
     const items = pages.flatMap((page) => page.items)
-    if (last >= from) return { logs: await this.#logsOf(items, last), last }
+    const anchors = pages.flatMap(({ blockHashes }) => blockHashes?.[to] ?? [])
+    if (anchors.length < pages.length) return undefined
+    if (last >= from) {
+      const hashes: Record<number, string> = Object.assign(
+        {},
+        ...pages.map((one) => one.blockHashes),
+      )
+      const logs = items
+        .map((item) => logOf(item, hashes[item.blockNumber]!))
+        .filter((log) => log.blockNumber <= last && isWanted(log, this.#pattern))
+        .toSorted((one, other) => (isBehind(one, other) ? 1 : -1))
+      return { logs, last: { number: last, hash: hashes[last]! }, anchors }
+    }
     // A page has ended in the first block: that block is full of such logs, or the node has run out of time.
     if (from < to && !items.some(({ blockNumber }) => blockNumber === from))
       return this.#part(from, Math.floor((from + to) / 2))
-    return { logs: logsOf(await this.#reads.block(from), this.#pattern), last: from }
-  }
-
-  async #logsOf(items: readonly IndexedEvent[], last: number): Promise<EventLog[]> {
-    const logs = items
-      .map(logOf)
-      .filter((log) => log.blockNumber <= last && isWanted(log, this.#pattern))
-      .toSorted((one, other) => (isBehind(one, other) ? 1 : -1))
-    const numbers = [...new Set(logs.map(({ blockNumber }) => blockNumber))]
-    const hashes = new Map<number, string>()
-    while (numbers.length > 0) {
-      const some = numbers.splice(0, HASHES_AT_ONCE)
-      await Promise.all(some.map(async (one) => hashes.set(one, await this.#reads.hash(one))))
+    const block = await this.#reads.block(from)
+    return {
+      logs: logsOf(block, this.#pattern),
+      last: { number: from, hash: block.blockHash },
+      anchors: [...anchors, await this.#reads.hash(to)],
     }
-    return logs.map((log) => Object.assign(log, { blockHash: hashes.get(log.blockNumber)! }))
   }
 }
 
-function logOf(event: IndexedEvent): Omit<EventLog, 'blockHash'> {
+/** The last block of which the pages have all logs; `undefined` if the index cannot vouch for block `from`. */
+function lastCompleteOf(
+  pages: readonly HashedPage[],
+  from: number,
+  to: number,
+): number | undefined {
+  let last = to
+  for (const { items, next, indexedBlock, gaps = [] } of pages) {
+    if (!(indexedBlock >= from) || gaps.some(({ kind }) => !HARMLESS_GAP.test(kind)))
+      return undefined
+    const cut = next === null ? to : (items.at(-1)?.blockNumber ?? from) - 1
+    last = Math.min(last, cut, indexedBlock)
+  }
+  return last
+}
+
+function logOf(event: IndexedEvent, blockHash: string): EventLog {
   const { contract, topics, data, blockNumber, transactionHash, transactionIndex, logIndex } = event
   return {
     address: contract,
@@ -138,5 +159,6 @@ function logOf(event: IndexedEvent): Omit<EventLog, 'blockHash'> {
     transactionHash,
     transactionIndex,
     logIndex,
+    blockHash,
   }
 }

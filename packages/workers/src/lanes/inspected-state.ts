@@ -19,6 +19,8 @@ export interface InspectedState {
   readonly storage: Pick<TableStorage, 'select'> & {
     oldestBlock?(): number
     readonly history?: OldRows | undefined
+    /** The block of its rows, if no commit can change them. That state needs no history. */
+    readonly latest?: number
   }
 }
 
@@ -32,7 +34,10 @@ export function sourceOf(
   return {
     world,
     deadline,
-    rowsAt: (block) => storage.history?.at(block, storage, () => deadline?.check()) ?? storage,
+    rowsAt: (block) => {
+      const history = block === storage.latest ? undefined : storage.history
+      return history?.at(block, storage, () => deadline?.check()) ?? storage
+    },
     tablesOn: (rows, parentNumber) =>
       createBlockTables({ storage: rows, parentNumber, hash, rules: world.rules }),
   }

@@ -116,7 +116,7 @@ class LaneServer implements InspectingLane {
       const isAtHead = 'simulation' in job && job.simulation.isAtHead === true
       if (latest < job.block || (latest > job.block && isAtHead)) throw new Overtaken(job.block)
       if (latest > job.block && this.#history === undefined) throw new HistoryGapError(latest)
-      const storage = { ...this.#rowsOf(view, deadline), history: this.#history }
+      const storage = { ...this.#rowsOf(view, deadline), history: this.#history, latest }
       return inspectUntil(job, sourceOf({ ...this.#init, storage }, deadline))
     })
   }
