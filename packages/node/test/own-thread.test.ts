@@ -110,7 +110,7 @@ describe('a node with two groups on their own threads', () => {
   it('asks the index on the thread of the group for the event filters', async () => {
     const pattern = { addresses: new Set([DAG_TRANSFER]), topics: [] }
     const located = () => node.running.service.group(2)?.locateLogs?.(pattern, 1, 1)
-    await expect.poll(located).toEqual({ lastBlock: 1, receipts: new Uint32Array() })
+    await expect.poll(located).toEqual({ lastBlock: 1, receipts: [] })
   })
 
   it('answers batches about both groups in order', async () => {

@@ -86,4 +86,10 @@ export {
 } from './version.ts'
 export { errorCodeOf, type Outcome, outcomeOf } from './outcome.ts'
 export { InvalidAbiError, InvalidBlockError } from './errors.ts'
-export { isMatch, type LocateLogs, type LogPattern, type LogPlaces } from './log-pattern.ts'
+export {
+  isMatch,
+  type LocateLogs,
+  type LogPattern,
+  type LogPlaces,
+  type ReceiptPlace,
+} from './log-pattern.ts'

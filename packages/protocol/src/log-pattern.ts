@@ -17,8 +17,15 @@ export interface LogPattern {
 export interface LogPlaces {
   /** The list is complete up to this block. It is before the range when the index cannot tell. */
   readonly lastBlock: number
-  /** Pairs of a block and a position in it, in the order of the chain. */
-  readonly receipts: Uint32Array
+  /** In the order of the chain. */
+  readonly receipts: readonly ReceiptPlace[]
+}
+
+/** Where a receipt is. With the hash, a reader of its logs need not read its transaction. */
+export interface ReceiptPlace {
+  readonly block: number
+  readonly position: number
+  readonly hashText: HashText
 }
 
 /** Asks an index where matching logs are. It does not wait for blocks that the index lacks. Both ends are included. */

@@ -70,7 +70,8 @@ describe('a search of old events', () => {
     for (const names of ['*', BOTH]) {
       const { clock, count } = reader()
       expect(await clock.pastEvents(names)).toEqual(expected)
-      expect(count(RECEIPTS)).toBe(1)
+      // Block 5 is full of these events, so the next one is read too.
+      expect(count(RECEIPTS)).toBe(2)
     }
   })
 

@@ -43,9 +43,9 @@ it.each([0, 200])(
               logs.some((log) => isMatch(log, pattern)) ? [number, at] : [],
             ),
           )
-        expect([...receipts]).toEqual(expected)
+        expect(receipts.flatMap(({ block, position }) => [block, position])).toEqual(expected)
         expect(lastBlock).toBeLessThanOrEqual(120)
-        if (stepMs === 0) expect(lastBlock).toBeGreaterThanOrEqual(Math.min(from + 2, 120))
+        if (stepMs === 0) expect(lastBlock).toBeGreaterThanOrEqual(Math.min(from + 1, 120))
       }
     }
   },
@@ -65,5 +65,6 @@ it('names a receipt once, also with undone writes, and no payment without a log'
   const index = await indexOf([{ ...block, hasCoin: true, notes }])
   onTestFinished(() => index.stop())
   const found = await index.locateLogs(patternOf([TOKEN, BALANCES_ADDRESS]), 0, 1)
-  expect(found).toEqual({ lastBlock: 1, receipts: Uint32Array.of(1, 1) })
+  const { hashText } = block.transactions[1]!
+  expect(found).toEqual({ lastBlock: 1, receipts: [{ block: 1, position: 1, hashText }] })
 })

@@ -220,7 +220,7 @@ class TableBlockStore implements BlockStore {
     const known = this.#blocks.get(number)
     if (known !== undefined) return partsOfBlock(known.block, this.#suite, this.#rules)
     const bytes = this.#bytesOf(number)
-    return bytes && readable(() => new EncodedParts(bytes, this.#suite))
+    return bytes && new EncodedParts(bytes, this.#suite)
   }
 
   encodedBlock(number: number): Uint8Array | undefined {

@@ -29,7 +29,9 @@ export interface BlockParts {
   readonly count: number
   transaction(index: number): Transaction | undefined
   receipt(index: number): Receipt | undefined
-  /** The gas and the logs of the receipts before a position. `undefined` unless the block is stored and plain (`ReceiptMarks`). */
+  /** Whether the block is stored and plain (`ReceiptMarks`). */
+  readonly isPlain: boolean
+  /** The gas and the logs of the receipts before a position. `undefined` unless the block is plain. */
   totalsBefore(index: number): { readonly gas: number; readonly logs: number } | undefined
   /** The length of all encoded transactions. */
   transactionBytes(): number
@@ -67,6 +69,7 @@ export function partsOfBlock(
     count: transactions.length,
     transaction: (index) => transactions[index],
     receipt: (index) => receipts[index],
+    isPlain: false,
     totalsBefore: () => undefined,
     transactionBytes: () => transactions.reduce((sum, { raw }) => sum + raw.length, 0),
     logBloom: () =>
@@ -82,20 +85,38 @@ export function partsOfBlock(
 /** A client that sends with proofs asks for one for each receipt of the latest block. */
 const receiptHashes = new WeakMap<readonly Receipt[], Uint8Array>()
 
+/** Where the list of transactions is: a count, a table of offsets, and the encodings (protocol/blocks §3). */
+interface TransactionList {
+  readonly from: number
+  readonly to: number
+  readonly count: number
+}
+
 /** The parts of an encoded block. Its methods throw the errors of `decodeBlock`. */
 export class EncodedParts implements BlockParts {
-  readonly count: number
   readonly #bytes: BlockBytes
   readonly #suite: CryptoSuite
-  /** The list of transactions: a count, a table of offsets, and the encodings (protocol/blocks §3). */
-  readonly #list: { readonly from: number; readonly to: number }
+  #found: TransactionList | undefined
 
   constructor(bytes: BlockBytes, suite: CryptoSuite) {
     this.#bytes = bytes
     this.#suite = suite
-    const header = this.#itemAt(this.#itemAt(0).from)
-    const { from, to } = (this.#list = this.#itemAt(header.to))
-    this.count = countTransactionList(bytes.slice(from, Math.min(to, from + WORD)))
+  }
+
+  get count(): number {
+    return this.#list.count
+  }
+
+  get isPlain(): boolean {
+    return this.#bytes.marks.gas.length > 0
+  }
+
+  /** A read of a receipt does without the start of the block. */
+  get #list(): TransactionList {
+    if (this.#found !== undefined) return this.#found
+    const { from, to } = this.#itemAt(this.#itemAt(this.#itemAt(0).from).to)
+    const count = countTransactionList(this.#bytes.slice(from, Math.min(to, from + WORD)))
+    return (this.#found = { from, to, count })
   }
 
   transaction(index: number): Transaction | undefined {
@@ -134,10 +155,13 @@ export class EncodedParts implements BlockParts {
   }
 
   #offsetOf(index: number): number | undefined {
-    let at = this.#bytes.marks.offsets[Math.floor(index / RECEIPTS_OF_MARK)]
-    if (at === undefined || !this.#has(index)) return undefined
-    for (let skipped = index % RECEIPTS_OF_MARK; skipped > 0; skipped--) at = this.#itemAt(at).to
-    return at
+    const { marks, length } = this.#bytes
+    let at = marks.offsets[Math.floor(index / RECEIPTS_OF_MARK)]
+    if (at === undefined || !Number.isInteger(index)) return undefined
+    for (let left = index % RECEIPTS_OF_MARK; left > 0 && at < length; left--)
+      at = this.#itemAt(at).to
+    // The receipts are the end of the block.
+    return at < length ? at : undefined
   }
 
   transactionBytes(): number {

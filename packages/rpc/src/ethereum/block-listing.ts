@@ -4,7 +4,7 @@
  * @module
  */
 import { rangeToHex } from '@bcos-ts/common/internal'
-import type { HashText, Receipt, Transaction } from '@bcos-ts/protocol'
+import type { HashText, Receipt, ReceiptPlace, Transaction } from '@bcos-ts/protocol/internal'
 import type { BlockParts } from '@bcos-ts/protocol/internal/codecs'
 import type { Context } from './context.ts'
 import {
@@ -13,6 +13,7 @@ import {
   headOf,
   type ListedBlock,
   listedBlock,
+  type ListedLogs,
   type ListedTransaction,
 } from './listed-block.ts'
 
@@ -25,6 +26,7 @@ export interface BlockListing extends BlockHead {
   at(index: number): ListedTransaction | undefined
   /** By its position in the stored block. A caller that has the transaction saves its second read. */
   atPosition(position: number, transaction?: Transaction): ListedTransaction | undefined
+  logsAt(place: ReceiptPlace): ListedLogs | undefined
   gasUsed(): bigint
   bloom(): Uint8Array
   hashes(): readonly HashText[]
@@ -36,7 +38,7 @@ export function openListing(context: Context, number: number): BlockListing {
   // The receipts of old chain formats have sums of gas, which the stored totals would add up again.
   const parts =
     context.rules?.sumsReceiptGas === true ? undefined : context.group.chain.parts(number)
-  return parts?.totalsBefore(0) === undefined
+  return parts?.isPlain !== true
     ? listingOf(context, listedBlock(context, number))
     : plainListing(context, number, parts)
 }
@@ -50,6 +52,7 @@ export function listingOf({ suite }: Context, block: ListedBlock): BlockListing 
     count: transactions.length,
     at: (index) => transactions[index],
     atPosition: (position) => byPosition[position],
+    logsAt: ({ position }) => byPosition[position],
     gasUsed: () => block.gasUsed,
     bloom: () => blockBloom(block, suite),
     hashes: () => transactions.map(({ transaction }) => transaction.hashText),
@@ -58,7 +61,6 @@ export function listingOf({ suite }: Context, block: ListedBlock): BlockListing 
 }
 
 function plainListing(context: Context, number: number, parts: BlockParts): BlockListing {
-  const { count } = parts
   const { header, hash, baseFee } = headOf(context, number, context.group.chain.header(number))
   const at = (position: number, transaction = parts.transaction(position)) =>
     transaction && new PlainTransaction(parts, position, transaction)
@@ -66,10 +68,13 @@ function plainListing(context: Context, number: number, parts: BlockParts): Bloc
     header,
     hash,
     baseFee,
-    count,
+    get count() {
+      return parts.count
+    },
     at,
     atPosition: at,
-    gasUsed: () => gasUpTo(parts, count - 1, parts.receipt(count - 1)!),
+    logsAt: (place) => new PlainTransaction(parts, place.position, place),
+    gasUsed: () => gasUpTo(parts, parts.count - 1, parts.receipt(parts.count - 1)!),
     // The stored blooms of a national chain are not those of keccak256.
     bloom: () =>
       context.suite.name === 'standard'
@@ -77,7 +82,7 @@ function plainListing(context: Context, number: number, parts: BlockParts): Bloc
         : blockBloom(listedBlock(context, number), context.suite),
     hashes: () => {
       const all = parts.transactionHashes()
-      return Array.from({ length: count }, (_, index) =>
+      return Array.from({ length: parts.count }, (_, index) =>
         rangeToHex(all, HASH_BYTES * index, HASH_BYTES * (index + 1)),
       )
     },
@@ -91,15 +96,15 @@ function gasUpTo(parts: BlockParts, position: number, { gasUsed }: Receipt): big
 }
 
 /** A transaction of a plain block. Its receipt is in another piece of the block, and is read only for a view that shows it. */
-class PlainTransaction implements ListedTransaction {
-  readonly transaction: Transaction
+class PlainTransaction<TTransaction> {
+  readonly transaction: TTransaction
   readonly index: number
   readonly position: number
   readonly #parts: BlockParts
   #receipt: Receipt | undefined
   #firstLogIndex: number | undefined
 
-  constructor(parts: BlockParts, position: number, transaction: Transaction) {
+  constructor(parts: BlockParts, position: number, transaction: TTransaction) {
     this.#parts = parts
     this.index = position
     this.position = position

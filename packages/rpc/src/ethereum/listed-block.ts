@@ -143,3 +143,8 @@ export function effectivePrice(
   const price = baseFee + ethereum.maxPriorityFeePerGas
   return price < ethereum.maxFeePerGas ? price : ethereum.maxFeePerGas
 }
+
+/** What the views of its logs need of a listed transaction. */
+export interface ListedLogs extends Pick<ListedTransaction, 'index' | 'receipt' | 'firstLogIndex'> {
+  readonly transaction: Pick<ListedTransaction['transaction'], 'hashText'>
+}

@@ -4,7 +4,12 @@
  */
 import { fromHex, SteadyClock, whenLoaded } from '@bcos-ts/common/internal'
 import { keccak256 } from '@bcos-ts/crypto'
-import { isMatch, type LogEntry, type LogPattern } from '@bcos-ts/protocol/internal'
+import {
+  isMatch,
+  type LogEntry,
+  type LogPattern,
+  type ReceiptPlace,
+} from '@bcos-ts/protocol/internal'
 import type { JsonObject, JsonValue } from '@bcos-ts/protocol/internal/json'
 import type { BlockStore } from '@bcos-ts/protocol/ports'
 import { VALUE_BYTES } from '../clients/registrations.ts'
@@ -20,7 +25,7 @@ import {
   type BlockHead,
   BLOOM_BYTES,
   listedBlock,
-  type ListedTransaction,
+  type ListedLogs,
 } from './listed-block.ts'
 import { findBlock, listOf, optional, readAddress, readBlockNumber, readHash } from './params.ts'
 import { logView } from './views.ts'
@@ -90,7 +95,7 @@ export class LogCriteria {
   }
 
   /** The matching logs of some transactions of a block. */
-  logsOf(block: BlockHead, transactions: readonly ListedTransaction[]): BlockLogs {
+  logsOf(block: BlockHead, transactions: readonly ListedLogs[]): BlockLogs {
     const logs: JsonObject[] = []
     let bytes = 0
     for (const one of transactions) {
@@ -154,7 +159,7 @@ async function scan(
   let bytes = 0
   let next = from
   const guide = new LogGuide(criteria.pattern)
-  const readFew = () => logsAt(context, criteria, next, guide.positionsIn(next))
+  const readFew = () => logsAt(context, criteria, next, guide.placesIn(next))
   const readWhole = () => {
     // A development chain can go back during a pause.
     if (next > group.chain.height()) return undefined
@@ -197,14 +202,14 @@ function logsAt(
   context: Context,
   criteria: LogCriteria,
   number: number,
-  positions: readonly number[] | undefined,
+  places: readonly ReceiptPlace[] | undefined,
 ): BlockLogs | undefined {
-  if (positions === undefined) return undefined
+  if (places === undefined) return undefined
   const listing = openListing(context, number)
-  if (!areFew(positions, listing.count)) return undefined
+  if (!areFew(places, listing)) return undefined
   return criteria.logsOf(
     listing,
-    positions.flatMap((position) => listing.atPosition(position) ?? []),
+    places.flatMap((place) => listing.logsAt(place) ?? []),
   )
 }
 

@@ -23,6 +23,7 @@ import type { Context } from './context.ts'
 import {
   type BlockHead,
   effectivePrice,
+  type ListedLogs,
   type ListedTransaction,
   receiptBloom,
 } from './listed-block.ts'
@@ -206,7 +207,7 @@ export function minedView(
 }
 
 /** The log at position `at` of a receipt. */
-export function logView(block: BlockHead, one: ListedTransaction, at: number): JsonObject {
+export function logView(block: BlockHead, one: ListedLogs, at: number): JsonObject {
   const log = one.receipt.logs[at]!
   return {
     address: addressText(log.address),

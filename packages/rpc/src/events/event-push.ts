@@ -326,7 +326,7 @@ export class EventPush {
     try {
       for (; filter.nextBlock <= last; filter.nextBlock++) {
         const { nextBlock, pattern, guide } = filter
-        logs.push(...pushedLogs(chain, nextBlock, pattern, guide.positionsIn(nextBlock)))
+        logs.push(...pushedLogs(chain, nextBlock, pattern, guide.placesIn(nextBlock)))
       }
       return undefined
     } catch (error) {

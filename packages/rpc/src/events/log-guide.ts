@@ -4,7 +4,7 @@
  * @module
  */
 import { InvariantViolation } from '@bcos-ts/common/internal'
-import type { LogPattern } from '@bcos-ts/protocol/internal'
+import type { LogPattern, ReceiptPlace } from '@bcos-ts/protocol/internal'
 import type { GroupService } from '@bcos-ts/protocol/ports'
 
 /** So many of the latest blocks are usually in memory, and may not be in the index yet. */
@@ -23,8 +23,8 @@ export class LogGuide {
   readonly #pattern: LogPattern
   /** The blocks of the last answer. */
   #known = { from: 0, to: -1 }
-  /** Pairs of a block and a position, without those that the search has passed. */
-  #receipts: Uint32Array = new Uint32Array()
+  /** Those that the search has not passed, the next one last. */
+  #receipts: ReceiptPlace[] = []
   #askAt: number
 
   constructor(pattern: LogPattern) {
@@ -47,7 +47,7 @@ export class LogGuide {
     })
     const last = Math.max(found?.lastBlock ?? -1, from - 1)
     this.#known = { from, to: last }
-    this.#receipts = found?.receipts ?? new Uint32Array()
+    this.#receipts = found?.receipts.toReversed() ?? []
     const isUseful = last === to || last + 1 - from >= USEFUL_BLOCKS
     this.#askAt = last + 1 + (isUseful ? 0 : UNGUIDED_BLOCKS)
   }
@@ -55,19 +55,16 @@ export class LogGuide {
   /** The first block from `next` on that may have a matching log. */
   skip(next: number): number {
     if (!this.#knows(next)) return next
-    let passed = 0
-    while ((this.#receipts[passed] ?? Infinity) < next) passed += 2
-    if (passed > 0) this.#receipts = this.#receipts.subarray(passed)
-    return this.#receipts[0] ?? this.#known.to + 1
+    while ((this.#receipts.at(-1)?.block ?? Infinity) < next) this.#receipts.pop()
+    return this.#receipts.at(-1)?.block ?? this.#known.to + 1
   }
 
-  /** The positions of the matching receipts of a block. `undefined` when the index has not told them. */
-  positionsIn(number: number): readonly number[] | undefined {
+  /** The matching receipts of a block. `undefined` when the index has not told them. */
+  placesIn(number: number): readonly ReceiptPlace[] | undefined {
     if (!this.#knows(number)) return undefined
     this.skip(number)
-    const positions = []
-    for (let at = 0; this.#receipts[at] === number; at += 2) positions.push(this.#receipts[at + 1]!)
-    return positions
+    const later = this.#receipts.findLastIndex(({ block }) => block > number)
+    return this.#receipts.slice(later + 1).toReversed()
   }
 
   #knows(number: number): boolean {
@@ -75,7 +72,10 @@ export class LogGuide {
   }
 }
 
-/** Whether these receipts are cheaper to read one by one than their whole block of `count` transactions. */
-export function areFew(positions: readonly number[], count: number): boolean {
-  return PART_COST * (positions.length - 1) < count
+/** Whether these receipts are cheaper to read one by one than their whole block. Its `count` costs a read. */
+export function areFew(
+  { length }: readonly ReceiptPlace[],
+  block: { readonly count: number },
+): boolean {
+  return length <= 1 || PART_COST * (length - 1) < block.count
 }

@@ -3,7 +3,7 @@
  * @module
  */
 import { assert, to0x } from '@bcos-ts/common/internal'
-import { isMatch, type LogPattern } from '@bcos-ts/protocol/internal'
+import { isMatch, type LogPattern, type ReceiptPlace } from '@bcos-ts/protocol/internal'
 import type { BlockParts } from '@bcos-ts/protocol/internal/codecs'
 import type { JsonObject } from '@bcos-ts/protocol/internal/json'
 import type { BlockStore } from '@bcos-ts/protocol/ports'
@@ -13,20 +13,22 @@ import { areFew } from './log-guide.ts'
 
 type Items = Pick<BlockParts, 'count' | 'transaction' | 'receipt'>
 
-/** `positions` are those of the matching receipts, if the index has told them. Throws when the block cannot be read. */
+/** `places` are those of the matching receipts, if the index has told them. Throws when the block cannot be read. */
 export function pushedLogs(
   chain: BlockStore,
   number: number,
   pattern: LogPattern,
-  positions: readonly number[] | undefined,
+  places: readonly ReceiptPlace[] | undefined,
 ): JsonObject[] {
-  if (positions?.length === 0) return []
-  const items = itemsOf(chain, number, positions)
+  if (places?.length === 0) return []
+  const items = itemsOf(chain, number, places)
   const hash = chain.hashOf(number)
   if (items === undefined || hash === undefined) throw new RpcError('RPC_BLOCK_NUMBER_NOT_FOUND')
   const found: JsonObject[] = []
-  for (const index of positions ?? Array.from({ length: items.count }).keys()) {
-    let transactionHash: string | undefined
+  const all = (): { position: number; hashText?: string }[] =>
+    Array.from({ length: items.count }, (_, position) => ({ position }))
+  for (const { position: index, hashText } of places ?? all()) {
+    let transactionHash = hashText
     for (const [logIndex, log] of items.receipt(index)?.logs.entries() ?? []) {
       if (!isMatch(log, pattern)) continue
       transactionHash ??= items.transaction(index)?.hashText
@@ -48,10 +50,10 @@ export function pushedLogs(
 function itemsOf(
   chain: BlockStore,
   number: number,
-  positions: readonly number[] | undefined,
+  places: readonly ReceiptPlace[] | undefined,
 ): Items | undefined {
-  const parts = positions && chain.parts(number)
-  if (parts !== undefined && areFew(positions!, parts.count)) return parts
+  const parts = places && chain.parts(number)
+  if (parts !== undefined && areFew(places!, parts)) return parts
   const block = chain.block(number)
   return (
     block && {

@@ -1,4 +1,4 @@
-import { concatBytes, fromUtf8, messageOf } from '@bcos-ts/common/internal'
+import { concatBytes, fromUtf8, messageOf, textToBytes } from '@bcos-ts/common/internal'
 import { InvalidAnswerError } from '../errors.ts'
 
 interface ByteReader {
@@ -27,8 +27,7 @@ export async function inflateText(
   bytesMax: number = TEXT_BYTES_MAX,
 ): Promise<string> {
   try {
-    const packed = Uint8Array.from(atob(base64), (char) => char.charCodeAt(0))
-    return fromUtf8(await inflate(packed, bytesMax))
+    return fromUtf8(await inflate(textToBytes(atob(base64)), bytesMax))
   } catch (error) {
     throw new InvalidAnswerError(method, `it does not unpack: ${messageOf(error)}`, error)
   }

@@ -1,7 +1,3 @@
-/**
- * Verifies evidence without a node.
- * @module
- */
 import { bareHex, fromHex, isBcosError, to0x } from '@bcos-ts/common/internal'
 import { type CryptoSuite, guomiSuite, standardSuite } from '@bcos-ts/crypto'
 import { trustedBlock } from '@bcos-ts/light-client'
@@ -12,6 +8,11 @@ import {
   hashHeader,
   type NodeId,
 } from '@bcos-ts/protocol'
+/**
+ * Verifies evidence without a node.
+ * @module
+ */
+import { fastSuiteOf } from '#fast-suite'
 import {
   checksumOf,
   headerOf,
@@ -297,7 +298,9 @@ function checked(given: unknown): Checked {
 }
 
 function check(evidence: Evidence): Checked {
-  const suite = rememberSigners(evidence.suite === 'guomi' ? guomiSuite : standardSuite)
+  const suite = rememberSigners(
+    fastSuiteOf(evidence.suite === 'guomi' ? guomiSuite : standardSuite),
+  )
   const block = inclusionOf(evidence.block, suite)
   const later = signedBlocksOf(evidence.later, suite)
   if (block.headers.length > 1) throw new InvalidEvidenceError('the transaction has several blocks')

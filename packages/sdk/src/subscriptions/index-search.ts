@@ -41,6 +41,7 @@ type HashedPage = IndexPage<IndexedEvent> & {
 }
 
 const PAGE = 1000
+const DENSE_LOGS = 900
 /** Each first topic needs a query. With more, one query asks for all logs of the contracts. */
 const QUERIES_MAX = 16
 /** With gaps of these kinds, the list of logs is complete up to `indexedBlock`. */
@@ -54,6 +55,8 @@ export class IndexSearch {
   readonly #pattern: LogPattern
   /** The condition that narrows the search to logs with a wanted value. */
   readonly #values: Pick<EventFilter, 'party' | 'word'>
+  /** The last block was full of wanted logs. The receipts of the next one probably cost less than a page of the index. */
+  #isDense = false
 
   constructor(
     { queries, reads }: { readonly queries: GroupQueries; readonly reads: SharedReads },
@@ -76,7 +79,7 @@ export class IndexSearch {
   async *parts(from: number, to: number): AsyncGenerator<Found> {
     let anchor: string | undefined
     while (from <= to) {
-      const found = await this.#part(from, to)
+      const found = await (this.#isDense ? this.#block(from, to) : this.#part(from, to))
       if (found === undefined) return
       // After a restore, the logs and the hashes could be of different chains.
       if (found.anchors.some((one) => one !== (anchor ??= one))) throw new AbandonedBlockError(to)
@@ -124,12 +127,18 @@ export class IndexSearch {
     // A page has ended in the first block: that block is full of such logs, or the node has run out of time.
     if (from < to && !items.some(({ blockNumber }) => blockNumber === from))
       return this.#part(from, Math.floor((from + to) / 2))
-    const block = await this.#reads.block(from)
-    return {
-      logs: logsOf(block, this.#pattern),
-      last: { number: from, hash: block.blockHash },
-      anchors: [...anchors, await this.#reads.hash(to)],
-    }
+    const found = await this.#block(from, to)
+    return { ...found, anchors: [...anchors, ...found.anchors] }
+  }
+
+  /** Reads the receipts of one block. */
+  async #block(number: number, to: number): Promise<Found> {
+    const block = await this.#reads.block(number)
+    const logs = logsOf(block, this.#pattern)
+    const isNarrowed = (this.#values.party ?? this.#values.word) !== undefined
+    this.#isDense = !isNarrowed && logs.length >= DENSE_LOGS
+    const anchors = [await this.#reads.hash(to)]
+    return { logs, last: { number, hash: block.blockHash }, anchors }
   }
 }
 

@@ -1,7 +1,3 @@
-/**
- * Verifies answers of a node with the headers of the chain (protocol/light-client).
- * @module
- */
 import {
   bareHex,
   equalBytes,
@@ -21,6 +17,11 @@ import {
   type VersionRules,
   versionRules,
 } from '@bcos-ts/protocol'
+/**
+ * Verifies answers of a node with the headers of the chain (protocol/light-client).
+ * @module
+ */
+import { fastSuiteOf } from '#fast-suite'
 import type { ChainInfo } from '../client/chain-info.ts'
 import { quantity } from '../client/hex.ts'
 import { inflateText } from '../client/inflate.ts'
@@ -125,7 +126,8 @@ export class AnswerVerifier {
 
   async #start(): Promise<Chain> {
     const { chain, verify } = this.#init
-    const [suite, { supportedVersion }] = await Promise.all([chain.suite(), chain.version()])
+    const [given, { supportedVersion }] = await Promise.all([chain.suite(), chain.version()])
+    const suite = fastSuiteOf(given)
     const source = {
       height: async () => readNumber('getBlockNumber', await this.#ask('getBlockNumber', [])),
       header: (number: number) => this.#signedHeader(number),

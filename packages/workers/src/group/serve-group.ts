@@ -163,7 +163,7 @@ class GroupServer implements GroupThread {
   readonly locateLogs: GroupThread['locateLogs'] = async (pattern, from, to) =>
     this.#running.group.locateLogs?.(pattern, from, to) ?? {
       lastBlock: from - 1,
-      receipts: new Uint32Array(),
+      receipts: [],
     }
   readonly connection: GroupThread['connection'] = (change, peers) => {
     if (!change.isConnected) this.#peers.drop(change.nodeId)
