@@ -45,7 +45,7 @@ it.each([0, 200])(
           )
         expect(receipts.flatMap(({ block, position }) => [block, position])).toEqual(expected)
         expect(lastBlock).toBeLessThanOrEqual(120)
-        if (stepMs === 0) expect(lastBlock).toBeGreaterThanOrEqual(Math.min(from + 1, 120))
+        if (stepMs === 0) expect(lastBlock).toBeGreaterThanOrEqual(Math.min(from + 2, 120))
       }
     }
   },

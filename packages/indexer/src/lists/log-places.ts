@@ -16,8 +16,8 @@ import { VOLUME_RECORDS } from '../store/volume.ts'
 import { Flag, hasFlag, logOf, topicField } from './event-record.ts'
 import { CONTRACT, HASH_AT, readUint32, SENDER_AT } from './position.ts'
 
-/** Receipts of one answer. Each event filter keeps an answer in memory. */
-const RECEIPTS_MAX = 256
+/** Receipts of one answer. */
+const RECEIPTS_MAX = 1024
 
 /** The list must have all blocks of the range. */
 export async function findLogPlaces(

@@ -3,7 +3,7 @@
  * whole blocks only where the index cannot tell. Ethereum's methods and the event filters of 2.x both use it.
  * @module
  */
-import { InvariantViolation } from '@bcos-ts/common/internal'
+import { InvariantViolation, LruMap } from '@bcos-ts/common/internal'
 import type { LogPattern, ReceiptPlace } from '@bcos-ts/protocol/internal'
 import type { GroupService } from '@bcos-ts/protocol/ports'
 
@@ -15,16 +15,29 @@ const USEFUL_BLOCKS = 8
 const UNGUIDED_BLOCKS = 64
 /** One receipt from the parts of a block costs as much as so many of a whole block. */
 const PART_COST = 16
+/** For all searches together: about 10 MB. */
+const KEPT_RECEIPTS = 65_536
 
 type IndexedGroup = Pick<GroupService, 'chain' | 'locateLogs'>
+
+/** What the index has said about these blocks. */
+interface Answer {
+  readonly from: number
+  readonly to: number
+  /** Those that the search has not passed, the next one last. */
+  readonly receipts: ReceiptPlace[]
+  readonly weight: number
+}
+
+/** The last answer of each search. A node can have thousands of filters, so a search may lose its answer, and asks again. */
+const answers = new LruMap<symbol, Answer>(KEPT_RECEIPTS, ({ weight }) => weight)
 
 /** One search, whose blocks ascend. */
 export class LogGuide {
   readonly #pattern: LogPattern
-  /** The blocks of the last answer. */
-  #known = { from: 0, to: -1 }
-  /** Those that the search has not passed, the next one last. */
-  #receipts: ReceiptPlace[] = []
+  readonly #key = Symbol('search')
+  /** The last block of the last answer. */
+  #knownTo = -1
   #askAt: number
 
   constructor(pattern: LogPattern) {
@@ -35,6 +48,9 @@ export class LogGuide {
 
   /** Asks the index about the blocks from `next` on if that is due. Wait for the promise, if there is one. */
   prepare(group: IndexedGroup, next: number, to: number): Promise<void> | undefined {
+    // A search that has lost its answer first reads some blocks, so that it gets on beside any number of others.
+    if (next <= this.#knownTo && !answers.has(this.#key))
+      [this.#knownTo, this.#askAt] = [-1, next + USEFUL_BLOCKS]
     const height = group.chain.height()
     const isDue = next >= this.#askAt && next <= height - RECENT_BLOCKS
     return isDue && group.locateLogs ? this.#ask(group, next, Math.min(to, height)) : undefined
@@ -45,30 +61,31 @@ export class LogGuide {
       // The blocks have the same logs, and the status of the index reports its problem.
       if (error instanceof InvariantViolation) throw error
     })
-    const last = Math.max(found?.lastBlock ?? -1, from - 1)
-    this.#known = { from, to: last }
-    this.#receipts = found?.receipts.toReversed() ?? []
+    const last = (this.#knownTo = Math.max(found?.lastBlock ?? -1, from - 1))
+    const receipts = found?.receipts.toReversed() ?? []
+    answers.set(this.#key, { from, to: last, receipts, weight: receipts.length + 2 })
     const isUseful = last === to || last + 1 - from >= USEFUL_BLOCKS
     this.#askAt = last + 1 + (isUseful ? 0 : UNGUIDED_BLOCKS)
   }
 
   /** The first block from `next` on that may have a matching log. */
   skip(next: number): number {
-    if (!this.#knows(next)) return next
-    while ((this.#receipts.at(-1)?.block ?? Infinity) < next) this.#receipts.pop()
-    return this.#receipts.at(-1)?.block ?? this.#known.to + 1
+    const answer = this.#answerFrom(next)
+    return answer === undefined ? next : (answer.receipts.at(-1)?.block ?? answer.to + 1)
   }
 
   /** The matching receipts of a block. `undefined` when the index has not told them. */
   placesIn(number: number): readonly ReceiptPlace[] | undefined {
-    if (!this.#knows(number)) return undefined
-    this.skip(number)
-    const later = this.#receipts.findLastIndex(({ block }) => block > number)
-    return this.#receipts.slice(later + 1).toReversed()
+    const receipts = this.#answerFrom(number)?.receipts
+    return receipts?.slice(receipts.findLastIndex(({ block }) => block > number) + 1).toReversed()
   }
 
-  #knows(number: number): boolean {
-    return number >= this.#known.from && number <= this.#known.to
+  /** The answer that covers a block, without the receipts before it. */
+  #answerFrom(number: number): Answer | undefined {
+    const answer = number <= this.#knownTo ? answers.get(this.#key) : undefined
+    if (answer === undefined || number < answer.from) return undefined
+    while ((answer.receipts.at(-1)?.block ?? Infinity) < number) answer.receipts.pop()
+    return answer
   }
 }
 
