@@ -6,6 +6,7 @@ import {
   parseJsonText,
   toHex,
   utf8,
+  LruMap,
 } from '@bcos-ts/common/internal'
 import { InvalidAbiError } from '../errors.ts'
 import type { LogEntry } from '../receipt.ts'
@@ -31,7 +32,22 @@ export function signatureOf(item: AbiItem): string {
 
 /** First four bytes of the suite hash of a signature (protocol/cryptography §1). */
 export function selectorOf(signature: string, suite: CryptoSuite): Uint8Array {
-  return suite.hash(utf8(signature)).subarray(0, 4)
+  return hashOfSignature(signature, suite).slice(0, 4)
+}
+
+const hashes = /* @__PURE__ */ new WeakMap<CryptoSuite, LruMap<string, Uint8Array>>()
+/** Longer signatures are not kept, because an ABI can come from a stranger. */
+const KEPT_LENGTH_MAX = 512
+
+function hashOfSignature(signature: string, suite: CryptoSuite): Uint8Array {
+  let known = hashes.get(suite)
+  if (known === undefined) hashes.set(suite, (known = new LruMap(1024)))
+  let hash = known.get(signature)
+  if (hash === undefined) {
+    hash = Uint8Array.from(suite.hash(utf8(signature)))
+    if (signature.length <= KEPT_LENGTH_MAX) known.set(signature, hash)
+  }
+  return hash
 }
 
 /** The input of a call: selector and arguments. The selector depends on the suite's hash. */
@@ -75,7 +91,7 @@ export function eventItemOf(
   const hasTopic = (one: AbiItem): boolean =>
     one.type === 'event' &&
     one.anonymous !== true &&
-    equalBytes(suite.hash(utf8(signatureOf(one))), first)
+    equalBytes(hashOfSignature(signatureOf(one), suite), first)
   return abi.find((one) => topicsOf(one) === topics.length && hasTopic(one)) ?? abi.find(hasTopic)
 }
 

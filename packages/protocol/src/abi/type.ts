@@ -1,3 +1,4 @@
+import { LruMap } from '@bcos-ts/common/internal'
 import { InvalidAbiError } from '../errors.ts'
 
 /** A parsed ABI type. */
@@ -25,11 +26,22 @@ const FIXED_BYTES = /^bytes(\d+)$/
 const ARRAY = /^(.*)\[(\d*)\]$/
 /** Maximum nesting of arrays. Each level needs a recursive call. */
 const DIMENSIONS_MAX = 32
+const KEPT_LENGTH_MAX = 64
 
 /** Parses `uint256[]`, `bytes32`, `tuple` with components. Throws `PROTOCOL_INVALID_ABI`. */
 export function parseAbiType(parameter: string | AbiParameter): AbiType {
   const { type, components } =
     typeof parameter === 'string' ? { type: parameter, components: undefined } : parameter
+  if (components !== undefined || type.length > KEPT_LENGTH_MAX) return parse(type, components)
+  let known = parsed.get(type)
+  if (known === undefined) parsed.set(type, (known = parse(type)))
+  return known
+}
+
+/** The types without a struct, of which programs use the same few again and again. */
+const parsed = /* @__PURE__ */ new LruMap<string, AbiType>(512)
+
+function parse(type: string, components?: readonly AbiParameter[]): AbiType {
   if (type.split('[').length > DIMENSIONS_MAX + 1) {
     const shown = `${type.slice(0, 40)}…`
     throw new InvalidAbiError(shown, `an array has at most ${DIMENSIONS_MAX} dimensions`)

@@ -30,7 +30,9 @@ export function assertChecksum(address: unknown): void {
 export function assertChecksums(parameters: readonly AbiParameter[], values: AbiValue): void {
   if (!Array.isArray(values)) return
   for (const [at, { type, components }] of parameters.entries()) {
-    const items: AbiValue[] = [values[at]].flat(type.split('[').length - 1)
+    const items: AbiValue[] = type.endsWith(']')
+      ? [values[at]].flat(type.split('[').length - 1)
+      : [values[at]]
     if (components !== undefined) for (const item of items) assertChecksums(components, item)
     else if (type.startsWith('address')) items.forEach(assertChecksum)
   }

@@ -52,6 +52,7 @@ function formsNamed(
   const functions = itemsOf(abi).filter(({ type }) => type === 'function')
   const named = functions.filter((item) => isCalled(item, name))
   if (named.length === 0) throw new UnknownFunctionError(name, signaturesOf(functions))
+  if (named.length === 1) return named
   let left = named
   for (const condition of conditions)
     if (signaturesOf(left).length > 1) left = left.filter(condition)
