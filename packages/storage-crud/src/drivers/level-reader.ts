@@ -54,11 +54,13 @@ const orderedEntries = new WeakMap<StorageSnapshot, ByteReader>()
 export const orderedEntriesOf = (view: StorageSnapshot): ByteReader | undefined =>
   orderedEntries.get(view)
 
+type ReadStore = ByteStore & Pick<BlockFileStore, 'openBlock'>
+
 /** Reads the tables in a byte store that another thread writes. */
 export class ByteTablesReader implements LevelReader {
-  readonly #store: BlockFileStore
+  readonly #store: ReadStore
 
-  constructor(store: BlockFileStore) {
+  constructor(store: ReadStore) {
     this.#store = store
   }
 
