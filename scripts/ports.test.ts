@@ -6,10 +6,11 @@ import { expect, it } from 'vitest'
 const PORTS = join(import.meta.dirname, '..', 'packages', 'protocol', 'src', 'ports')
 
 /** A custom part, or one of the built-in ones, can lack these abilities. */
-const ABILITIES = `backup charged clockOffsetMs compact hashedRows knownBlock load loss ofChain
+const ABILITIES =
+  `backup charged clockOffsetMs compact forwards hashedRows knownBlock load loss ofChain
   ofEthereum onRefused openBlock openReader prefetch prefetchAsync progress replace rewrite
   rowsOf scanInOrder scanWithout scanWithoutArchive secure segments servesPast
-  shard skipped snapshot stallOf step timesOf waitingGroups`.split(/\s+/)
+  shard skipped snapshot spares stallOf step timesOf waitingGroups`.split(/\s+/)
 
 it('a method of a port is optional only if a part can lack that ability', () => {
   const ports = readdirSync(PORTS).map((file) => readFileSync(join(PORTS, file), 'utf8'))

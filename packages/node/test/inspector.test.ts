@@ -170,6 +170,18 @@ describe.each([{ hasExtension: false }, { hasExtension: true }])(
       expect(failed.status).toBe(Status.revertInstruction)
     })
 
+    it('estimates enough for an inner call whose failure the contract ignores', async () => {
+      // Calls the other contract with all its gas and its own input, and returns whether that has succeeded.
+      const code = assembled(
+        `36 6000 6000 37 6000 6000 36 6000 6000 73${other} 5a f1 600052 60206000f3`,
+      )
+      const more = { overrides: [{ address: box, code }] }
+      const data = call('add(uint256)', 1n)
+      const { gas } = await inspector.estimateGas(simulation(data, more))
+      expect(await numberOf(data, { ...more, gas })).toBe(1n)
+      expect(await numberOf(data, { ...more, gas: gas - 1n })).toBe(0n)
+    })
+
     it('lists the accounts and slots that are cheaper in an access list', async () => {
       const { accessList } = await inspector.createAccessList(
         simulation(call('forward(address)', other)),

@@ -123,7 +123,7 @@ export class Runner {
       return status === 'success' && isSame
     }
     const limit = BigInt(options.gas ?? this.#gas)
-    const run = { limit, used: BigInt(full.gasUsed), spare: tracer.spare }
+    const run = { limit, used: BigInt(full.gasUsed), spare: tracer.spare, failures }
     return Number(leastGasLimit(run, isEnough))
   }
 

@@ -2,16 +2,17 @@
 export interface SuccessfulRun {
   readonly limit: bigint
   readonly used: bigint
-  /** The result of a `SpareGasTracer`. */
+  /** The results of a `SpareGasTracer`. */
   readonly spare: number
+  readonly failures: string
 }
 
 /**
- * Searches the lowest gas limit with which a transaction succeeds. The result exceeds the used gas after a refund, and
- * when a call keeps back a 64th of its gas. A usual transaction needs one or two further runs.
+ * Searches the lowest gas limit with which a transaction ends as it has. The result exceeds the used gas after a refund, and
+ * when a call keeps back a 64th of its gas. A usual transaction needs one further run.
  */
 export function leastGasLimit(
-  { limit, used, spare }: SuccessfulRun,
+  { limit, used, spare, failures }: SuccessfulRun,
   isEnough: (limit: bigint) => boolean,
 ): bigint {
   let high = limit
@@ -25,6 +26,8 @@ export function leastGasLimit(
   }
   const likely = limit - BigInt(spare)
   narrow(likely)
+  // A frame that fails, or works until its gas is gone, can show a need that it does not have.
+  if (high === likely && failures === '' && 2n * likely < limit) return likely
   narrow(likely - 1n)
   narrow(low + 1n)
   const isOpen = (): boolean => high - low > 1n

@@ -87,8 +87,11 @@ export class Simulator {
     const tracer = new SpareGasTracer()
     const result = this.#runAsProposed(limit, tracer)
     if (result.status !== Status.none) return result
-    const isEnough = (gas: bigint): boolean => this.#run({ gas }).status === Status.none
-    const run = { limit, used: result.gas, spare: tracer.spare }
+    const isEnough = (gas: bigint): boolean => {
+      const other = new SpareGasTracer()
+      return this.#run({ gas }, other).status === Status.none && other.endsLike(tracer)
+    }
+    const run = { limit, used: result.gas, spare: tracer.spare, failures: tracer.failures }
     return { ...result, gas: leastGasLimit(run, isEnough) }
   }
 

@@ -17,6 +17,9 @@ interface OpenFrame {
 export class SpareGasTracer implements CallTracer {
   /** The spare gas of the transaction, after its run. */
   spare = 0
+  /** The statuses of the frames that have failed. */
+  failures = ''
+  #logs = 0
   readonly #open: OpenFrame[] = []
   /** Stays infinite with a machine that does not report it. */
   #callerGas = Infinity
@@ -37,14 +40,22 @@ export class SpareGasTracer implements CallTracer {
     this.#open.push({ gas, callerGas: this.#callerGas, stipend: gas - this.#paid, spare: gas })
   }
 
-  exit({ gasLeft }: FrameEnd): void {
+  exit({ gasLeft, status }: FrameEnd): void {
+    if (status !== 0) this.failures += ` ${status}`
     this.spares(gasLeft)
     const { gas, callerGas, stipend, spare } = this.#open.pop()!
     if (this.#open.length === 0) this.spare = spare
     else this.spares(callerGas - leastToForward(gas - spare - stipend))
   }
 
-  log(): void {}
+  log(): void {
+    this.#logs += 1
+  }
+
+  /** A contract may catch the failure of an inner call, so success alone does not show that a run had enough gas. */
+  endsLike(other: SpareGasTracer): boolean {
+    return this.failures === other.failures && this.#logs === other.#logs
+  }
 }
 
 /** The least gas with which a frame can pass on this much, because it keeps back a 64th (EIP-150). */

@@ -84,7 +84,11 @@ async function viewOfWhole(
 
 const block: BlockReader = (context, number, full) => {
   if (!readFlag(full, 'second parameter')) {
-    const listing = openListing(context, number)
+    // The bloom of a national block needs all of that block anyway.
+    const listing =
+      context.suite.name === 'standard'
+        ? openListing(context, number)
+        : listingOf(context, listedBlock(context, number))
     const hashes = listing.hashes().map((hash) => `0x${hash}`)
     return blockView(context, listing, hashes)
   }

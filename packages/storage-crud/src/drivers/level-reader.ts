@@ -1,7 +1,13 @@
 import type { Startable } from '@bcos-ts/common'
 import { SystemTableName } from '@bcos-ts/protocol/internal'
 import type { BlockBytes } from '@bcos-ts/protocol/internal/codecs'
-import type { ByteReader, RowsOfKey, StorageSnapshot, TableStorage } from '@bcos-ts/protocol/ports'
+import type {
+  ByteReader,
+  ByteStore,
+  RowsOfKey,
+  StorageSnapshot,
+  TableStorage,
+} from '@bcos-ts/protocol/ports'
 import type { BlockFileStore } from '../block-files/block-file-store.ts'
 import type { StoreCipher } from '../bytes/encrypted-store.ts'
 import { committedIn, snapshotOf } from './byte-tables.ts'
