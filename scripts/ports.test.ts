@@ -9,7 +9,7 @@ const PORTS = join(import.meta.dirname, '..', 'packages', 'protocol', 'src', 'po
 const ABILITIES =
   `backup charged clockOffsetMs compact forwards hashedRows knownBlock load loss ofChain
   ofEthereum onRefused openBlock openReader prefetch prefetchAsync progress replace rewrite
-  rowsOf scanInOrder scanWithout scanWithoutArchive secure segments servesPast
+  rowsOf rowsOfKey scanInOrder scanWithout scanWithoutArchive secure segments servesPast
   shard skipped snapshot spares stallOf step timesOf waitingGroups`.split(/\s+/)
 
 it('a method of a port is optional only if a part can lack that ability', () => {

@@ -3,17 +3,15 @@
  * written, so the cache outlasts commits, and the writer does no work for it.
  * @module
  */
-import { isBcosError, LruMap } from '@bcos-ts/common/internal'
-import type { StorageSnapshot, StoredRow, TableKey } from '@bcos-ts/protocol/ports'
+import { isBcosError } from '@bcos-ts/common/internal'
+import type { StorageSnapshot, TableKey } from '@bcos-ts/protocol/ports'
 import { placeOf } from '../drivers/place.ts'
 import { isValue } from '../prefetch/row-prefetcher.ts'
-import { capacityOf } from '../tables/row.ts'
+import { CachedRows } from './cached-rows.ts'
 import type { HistoryReader } from './history-reader.ts'
 import { isState } from './undo-record.ts'
 
 const BYTES_MAX = 32 * 1024 * 1024
-/** The memory of a key or a row, without its text. */
-const OVERHEAD_BYTES = 200
 /** Following a block costs a read of the server and one of a file. After more blocks, the cache starts empty. */
 const FOLLOWED_BLOCKS_MAX = 64
 
@@ -27,11 +25,6 @@ const SINGLE_READS = 256
 
 type View = Pick<StorageSnapshot, 'select' | 'committedBlock' | 'prefetch'>
 
-interface Cached {
-  readonly rows: readonly StoredRow[]
-  readonly bytes: number
-}
-
 /** The rows of the state that one thread has read. */
 export class ReadCache {
   /** The number of reads since the last call of {@link resetCounts}. */
@@ -40,7 +33,7 @@ export class ReadCache {
   missed: TableKey[] = []
   readonly #history: HistoryReader | undefined
   readonly #followedKeysMax: number
-  readonly #cached = new LruMap<string, Cached>(BYTES_MAX, ({ bytes }) => bytes)
+  readonly #cached = new CachedRows(BYTES_MAX)
   /** Every cached row is that of the state after this block. */
   #block = -1
   #guesses: { singleReads: number; view?: View; readonly keys: Map<string, TableKey> } | undefined
@@ -68,16 +61,13 @@ export class ReadCache {
       select: (table, key) => {
         this.reads += 1
         if (!isState(table)) return view.select(table, key)
-        const place = placeOf(table, key)
-        const known = this.#cached.get(place)
-        if (known !== undefined) return known.rows
+        const known = this.#cached.get(table, key)
+        if (known !== undefined) return known
         if (this.#isGuessed(view, table, key)) return []
         const rows = view.select(table, key)
-        if (this.missed.length < MISSED_MAX && place.length <= MISSED_PLACE_BYTES_MAX)
+        if (this.missed.length < MISSED_MAX && table.length + key.length <= MISSED_PLACE_BYTES_MAX)
           this.missed.push({ table, key })
-        let bytes = OVERHEAD_BYTES + place.length
-        for (const { fields } of rows) bytes += OVERHEAD_BYTES + capacityOf(fields)
-        this.#cached.set(place, { rows, bytes })
+        this.#cached.set(table, key, rows)
         return rows
       },
     }
@@ -98,7 +88,7 @@ export class ReadCache {
     this.#guesses = undefined
     if (view === undefined || keys === undefined) return true
     this.load(view, [...keys.values()], beforeRead)
-    return [...keys.keys()].every((place) => this.#cached.get(place)?.rows.length === 0)
+    return keys.values().every(({ table, key }) => this.#cached.get(table, key)?.length === 0)
   }
 
   #isGuessed(view: View, table: string, key: string): boolean {
@@ -113,7 +103,7 @@ export class ReadCache {
   /** Brings keys into the cache with few requests. `beforeRead` is called before each request, and may throw. */
   load(view: View, keys: readonly TableKey[], beforeRead: () => void): void {
     const rows = this.over(view)
-    const missing = keys.filter(({ table, key }) => !this.#cached.has(placeOf(table, key)))
+    const missing = keys.filter(({ table, key }) => this.#cached.get(table, key) === undefined)
     for (let start = 0; start < missing.length; start += BATCH_KEYS) {
       beforeRead()
       const batch = missing.slice(start, start + BATCH_KEYS)
@@ -145,7 +135,7 @@ export class ReadCache {
   #forget(table: string, keys: Iterable<string>): number {
     let count = 0
     for (const key of keys) {
-      this.#cached.delete(placeOf(table, key))
+      this.#cached.delete(table, key)
       count += 1
     }
     return count
