@@ -131,11 +131,12 @@ const isNamespace = (value: object): boolean => Reflect.get(value, Symbol.toStri
 const usesThis = (value: unknown): boolean =>
   typeof value === 'function' && /\bthis\b/.test(String(value))
 
-/** The folder of all packages of bcos-ts. In a checkout, it is not below `node_modules`. */
-const OWN_PACKAGES = import.meta.url.replace(/precompiled\/(?:src|dist)\/.*/, '')
+/** The folder of all packages of bcos-ts. In a checkout, it is not below `node_modules`. A bundle in CommonJS has no URL. */
+const OWN_PACKAGES = /^.*(?=precompiled\/(?:src|dist)\/)/.exec(import.meta.url)?.[0]
 
 function isOfPackage(file: string): boolean {
   if (file === '' || file.startsWith('node:') || /[/\\]node_modules[/\\]/.test(file)) return true
+  if (OWN_PACKAGES === undefined) return false
   return (
     file.startsWith(OWN_PACKAGES) && /^[^/]+\/(?:src|dist)\//.test(file.slice(OWN_PACKAGES.length))
   )
