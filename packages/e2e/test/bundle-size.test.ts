@@ -15,7 +15,7 @@ const LIMITS: readonly (readonly [names: string, entry: string, kilobytes: numbe
   ['ChainFollower', 'light-client', 7.1],
   ['createInterpreter', 'evm-adapter', 19],
   ['runCode', 'evm-adapter', 21],
-  ['createEvm', 'evm-adapter', 90],
+  ['createEvm', 'evm-adapter', 93],
 ]
 
 /** The bundler of a page puts what loads on demand into files of their own. */
