@@ -30,7 +30,8 @@ const [ORDERS, ORDERS_AT_ONCE, PAGE] = [1000, 100, 300]
 const TRANSFERS_AT_ONCE = 10_000
 /** Shorter blocks come from the start and the end of a load. */
 const FULL_SHARE = 0.8
-const ZERO = `0x${'0'.repeat(40)}`
+/** A C++ node executes no call from the zero address. */
+const CALLER = `0x${'1'.repeat(40)}`
 
 /** All of it can be sent to another process. */
 export interface History {
@@ -95,7 +96,7 @@ export function readsOf({ shop, holders, blocks, ...known }: History): Record<st
   const block = () => quantity(pick(blocks).number)
   const holder = () => wordOf(holderOf(randomInt(holders)))
   const calls = (data: () => string) => ({
-    of2x: (): Request => ['call', 1, { from: ZERO, to: shop, value: '0x0', data: data() }],
+    of2x: (): Request => ['call', 1, { from: CALLER, to: shop, value: '0x0', data: data() }],
     ofEthereum: (): Request => ['eth_call', { to: shop, data: data() }, 'latest'],
   })
   const page = () =>

@@ -36,6 +36,7 @@ export type Request = readonly [method: string, ...params: unknown[]]
 
 const BLOCK_SIZE = 1000
 const US_A_MS = 1000
+const EMPTY = /"error" ?:|"(?:result|output)" ?: ?(?:null|\[\]|"0x")/
 
 const usOf = (threads: ReadonlyMap<string, ThreadUse> = new Map()): number =>
   US_A_MS * threads.values().reduce((sum, { cpuMs }) => sum + cpuMs, 0)
@@ -107,8 +108,7 @@ export async function sendEach(url: string, next: () => Request | undefined): Pr
     const [method, ...params] = request
     const answer = await connection.post(JSON.stringify({ jsonrpc: '2.0', id: 1, method, params }))
     // Parsing a block would take the cores from the server.
-    if (/"(?:error" ?:|result" ?: ?(?:null|\[\]))/.test(answer.slice(0, 80)))
-      throw new Error(`${method}: ${answer.slice(0, 300)}`)
+    if (EMPTY.test(answer.slice(0, 120))) throw new Error(`${method}: ${answer.slice(0, 300)}`)
   }
   connection.close()
 }
