@@ -19,6 +19,7 @@ import { startTwoNodes } from './alliance/two-nodes.ts'
 const TRANSACTIONS = Number(process.argv[2] ?? 20_000)
 const ROUNDS = Number(process.argv[3] ?? 3)
 const [ACCOUNTS, MICROSECONDS_PER_TICK] = [16, 10_000]
+const FOLDERS = ['alliance', 'alliance-2']
 const alliance = await TestAlliance.open()
 let runs = 0
 
@@ -74,15 +75,20 @@ async function measure(
 
 try {
   process.env['BCOS_TS_CORES'] = '1'
-  const { machine, urls, further } = await startTwoNodes(alliance)
-  const pids = ['alliance', 'alliance-2'].map((folder) =>
+  const { machine, urls: closed, further } = await startTwoNodes(alliance)
+  const urls: string[] = []
+  for (const [at, folder] of FOLDERS.entries()) {
+    const token = await machine.do('token', 'create', folder, `bench-${at}`, '--methods', 'all')
+    urls.push(`${closed[at]}/?token=${token.trim()}`)
+  }
+  const pids = FOLDERS.map((folder) =>
     readFileSync(join(machine.folder, folder, 'node0', 'node.pid'), 'utf8').trim(),
   )
   for (const [core, pid] of pids.entries())
     execFileSync('taskset', ['-a', '-p', '-c', String(core), pid])
   for (const group of ['loans', 'bonds'])
     await machine.do('group', 'assign', group, 'first', '--force')
-  const one = await measure('both on one node', machine, pids, [urls[0], urls[0]])
+  const one = await measure('both on one node', machine, pids, [urls[0]!, urls[0]!])
   await machine.do('group', 'assign', 'bonds', further, '--small-group')
   const two = await measure('one on each of two nodes', machine, pids, urls)
   for (const [name, unit] of [
