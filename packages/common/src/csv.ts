@@ -19,6 +19,12 @@ export function csvText(text: string | undefined): string {
   return text?.replace(ALTERED, "'$&") ?? ''
 }
 
+/** A spreadsheet keeps the value of such a number. */
+const SHORT_NUMBER = /^-?(?:0|[1-9]\d{0,10})(?:\.\d{1,4})?$/
+
+/** The cell for a value that can be a number or a text. Only one that a spreadsheet would alter gets the apostrophe. */
+export const csvValue = (text: string): string => (SHORT_NUMBER.test(text) ? text : csvText(text))
+
 /** The first line of a file. */
 export function csvHead(columns: readonly string[]): string {
   return `${BYTE_ORDER_MARK}${csvLine(columns)}`

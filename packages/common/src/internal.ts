@@ -24,7 +24,7 @@ export { commonErrorGuide } from './error-guide.ts'
 export { rolesInClaim } from './claims.ts'
 export { detailsOfText, type ErrorReason, hasReason, hasWording } from './error-reasons.ts'
 export { KeyedQueue, SerialQueue } from './queues.ts'
-export { csvText } from './csv.ts'
+export { csvText, csvValue } from './csv.ts'
 export {
   asError,
   catchRejection,

@@ -172,6 +172,9 @@ describe.skipIf(reason !== undefined)(
       await expect
         .poll(() => rows.locator('.amount').allTextContents())
         .toEqual(['1,750,000.5', '1,000,000', '2,500,000'])
+      await panel('Totals')
+        .getByRole('row', { name: /CNYS.* 3 5,250,000\.5/ })
+        .waitFor()
       expect(await rows.first().textContent()).toMatch(
         /Harbour Bank · trade finance.*Bank of China.*CNYS/,
       )

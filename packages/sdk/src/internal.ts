@@ -60,6 +60,7 @@ export type { DocumentRecipient } from '@bcos-ts/protocol/internal/documents'
 export {
   AmbiguousFunctionError,
   CallFailedError,
+  type TransactionFailedError,
   InvalidAnswerError,
   NoConnectionError,
   RpcError,

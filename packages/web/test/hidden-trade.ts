@@ -209,4 +209,10 @@ async function audit(
   await page.getByText('No token backs this asset.').waitFor()
   const { items } = await test.client.index.tokens({ token: `0x${HIDDEN_ASSET_ADDRESS}` })
   expect(items.filter((one) => one.asset?.includes('cny'))).toHaveLength(1)
+
+  await page.goto(`${test.web.url}#/1/audit`)
+  await page.getByRole('combobox', { name: 'Token' }).selectOption({ label: 'bond' })
+  await page.getByRole('button', { name: 'Find' }).click()
+  const totals = page.getByRole('region', { name: 'Totals' }).locator('tbody td:first-child')
+  await expect.poll(() => totals.allTextContents()).toEqual(['bond'])
 }

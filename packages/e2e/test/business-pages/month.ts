@@ -294,6 +294,17 @@ export async function readStatement(month: Month): Promise<void> {
   ).toBe(0)
   await month.sees(clerk, ['Money out', '支出合计'])
   await month.check(clerk, 'web-statement')
+  const [file] = await Promise.all([
+    clerk.waitForEvent('download'),
+    month.press(clerk, ['Save as CSV', '保存为 CSV']),
+  ])
+  const text = readFileSync(await file.path(), 'utf8')
+  for (const part of [
+    ['time,kind', '时间,类型'],
+    ['closing balance', '期末余额'],
+    [',-64000.00,', ',-46000.00,'],
+  ] as const)
+    expect(text).toContain(month.say(part))
 }
 
 /** The page names no command, and has no English sentence in Chinese. */

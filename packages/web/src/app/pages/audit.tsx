@@ -1,3 +1,4 @@
+import type { ChainIndex } from '@bcos-ts/protocol/ports'
 import { withHiddenLimits } from '@bcos-ts/sdk/internal'
 import {
   accountsOf,
@@ -5,13 +6,15 @@ import {
   type Question,
   transactionFilter,
 } from '@bcos-ts/sdk/internal/audit'
+import { Fragment } from 'preact'
 import { isUnknownMethod } from '../net/node-errors.ts'
-import { AuditForm, type AuditFields } from '../parts/audit-form.tsx'
+import { AuditForm, type AuditFields, chosenContractOf } from '../parts/audit-form.tsx'
 import { AuditorKey } from '../parts/auditor-key.tsx'
 import { EventList, TransactionList, TransferList } from '../parts/chain-lists.tsx'
 import { IndexNotice } from '../parts/index-list.tsx'
 import { Loading, PageTitle, Panel } from '../parts/layout.tsx'
 import { PageLink } from '../parts/references.tsx'
+import { TransferTotals } from '../parts/transfer-totals.tsx'
 import { useChain } from '../state/chain.ts'
 import { useHasDocuments } from '../state/has-documents.ts'
 import { useDecimalsReader } from '../state/hidden-assets.ts'
@@ -24,7 +27,7 @@ import { useAnswer } from '../state/use-answer.ts'
 
 const KINDS = ['payments', 'events', 'transactions'] as const
 /** The conditions that stay when another kind is chosen. */
-const SHARED = ['organisation', 'account', 'contract', 'since', 'sinceTime', 'until', 'untilTime']
+const SHARED = ['organisation', 'account', 'since', 'sinceTime', 'until', 'untilTime']
 const PARTS = ['any', 'paid', 'received', 'signed'] as const
 const OUTCOMES = ['success', 'failed', 'refused'] as const
 
@@ -43,7 +46,8 @@ export function AuditPage({ args: [text = ''] }: PageProps) {
   const [hasDocuments, hasService] = [useHasDocuments(), useHasRight('read')]
   const fields: AuditFields = Object.fromEntries(new URLSearchParams(text))
   const kind = KINDS.find((one) => one === fields['kind']) ?? 'payments'
-  const shared = Object.fromEntries(SHARED.map((name) => [name, fields[name]]))
+  const { contract } = chosenContractOf(fields['contract'])
+  const shared = { ...Object.fromEntries(SHARED.map((name) => [name, fields[name]])), contract }
   return (
     <>
       <PageTitle title={t('audit')} />
@@ -77,6 +81,15 @@ export function AuditPage({ args: [text = ''] }: PageProps) {
   )
 }
 
+/** The index knows only the address of all hidden assets, so one of them is picked here. */
+function ofAsset(query: ChainIndex['transfers'], asset: string | undefined): typeof query {
+  if (asset === undefined) return query
+  return async (filter) => {
+    const page = await query(filter)
+    return { ...page, items: page.items.filter((one) => one.asset === asset) }
+  }
+}
+
 function Answer({
   kind,
   fields,
@@ -93,8 +106,10 @@ function Answer({
       ? undefined
       : (accountsOf(names.organisations, groupId, organisation) ?? [])
   const { value: list, error } = useAnswer(async () => {
+    const { contract, asset } = chosenContractOf(fields['contract'])
     const question: Question = {
       ...fields,
+      contract,
       since: [fields['since'], fields['sinceTime']].join(' '),
       until: [fields['until'], fields['untilTime']?.replace(/^\d\d:\d\d$/, '$&:00')].join(' '),
       accounts: account?.trim().split(/[\s,;，、]+/) ?? owned,
@@ -108,8 +123,13 @@ function Answer({
     if (kind === 'transactions')
       return <TransactionList key={key} filter={transactionFilter(question)} />
     const filter = await auditOf(client).transferFilter(question)
-    const query = withHiddenLimits(transfers, question, decimalsOf)
-    return <TransferList key={query} {...{ filter, query }} />
+    const query = withHiddenLimits(ofAsset(transfers, asset), question, decimalsOf)
+    return (
+      <Fragment key={query}>
+        <TransferList {...{ filter, query }} />
+        <TransferTotals {...{ filter, query }} />
+      </Fragment>
+    )
   }, [owned?.length, transfers])
   if (isUnknownMethod(error)) return null
   return (

@@ -5,11 +5,17 @@ import { Waiting } from '../parts/business/cause.tsx'
 import { AssetField, Choice, partyChoices, useChoices } from '../parts/business/fields.tsx'
 import { Gaps } from '../parts/business/list.tsx'
 import { Reference } from '../parts/business/money-panels.tsx'
-import { assetText, invoiceText, partText, todayText, useWords } from '../parts/business/words.ts'
+import { assetText, invoiceText, todayText, useWords } from '../parts/business/words.ts'
 import { Button } from '../parts/buttons.tsx'
 import { Form, type FormValues, InputField } from '../parts/form.tsx'
 import { Facts, PageTitle, Panel } from '../parts/layout.tsx'
 import { TransactionLink } from '../parts/references.tsx'
+import {
+  remarksOf,
+  statementCsv,
+  type StatementWords,
+  underWayTexts,
+} from '../parts/statement-csv.ts'
 import { Table, usePages } from '../parts/table.tsx'
 import { groupedAmount, isPositive, sumOf } from '../state/amounts.ts'
 import { useChain } from '../state/chain.ts'
@@ -27,6 +33,11 @@ const TRANSLATORS = {
 }
 
 const useStatementText = () => TRANSLATORS[useLanguage()]
+const useWording = (): StatementWords => ({
+  t: useText(),
+  s: useStatementText(),
+  words: useWords(),
+})
 const isZero = (amount: string): boolean => !/[1-9]/.test(amount)
 const clockTime = (time: string): string => time.slice(0, 19).replace('T', ' ')
 
@@ -87,7 +98,11 @@ export function StatementPage() {
 }
 
 function Answer({ query }: { readonly query: Query }) {
-  const [s, { exactParty }, { groupId }] = [useStatementText(), useWords(), useChain()]
+  const [wording, { groupId }] = [useWording(), useChain()]
+  const {
+    s,
+    words: { exactParty, language },
+  } = wording
   const { value, error } = useAnswer(() => readService(groupId, 'statement', query), [])
   const [saving, setSaving] = useState<{ isBusy?: boolean; error?: unknown }>({})
   const save = async (format: string): Promise<void> => {
@@ -96,6 +111,12 @@ function Answer({ query }: { readonly query: Query }) {
     const name = response.headers.get('Content-Disposition')?.split("''")[1] ?? 'statement'
     download(await response.blob(), decodeURIComponent(name))
     setSaving({})
+  }
+  const saveTranslated = (statement: Statement): void => {
+    const { asset, start, end } = statement
+    const name = [wording.t('statement'), asset.name, start.slice(0, 10), end.slice(0, 10)]
+    const text = statementCsv(wording, statement)
+    download(new Blob([text], { type: 'text/csv' }), `${name.join('_')}.csv`)
   }
   const button = (format: string, text: string) => (
     <Button
@@ -115,7 +136,15 @@ function Answer({ query }: { readonly query: Query }) {
       title={title}
       actions={
         <span class="list">
-          {button('csv', s('csv'))}
+          {language === 'en' ? (
+            button('csv', s('csv'))
+          ) : (
+            <Button
+              text={s('csv')}
+              disabled={value === undefined}
+              onClick={() => saveTranslated(value!)}
+            />
+          )}
           {button('camt053', s('camt'))}
         </span>
       }
@@ -144,31 +173,22 @@ function Labels({ movement }: { readonly movement: Movement }) {
 }
 
 function MovementKind({ movement }: { readonly movement: Movement }) {
-  const s = useStatementText()
-  const words = useWords()
-  const { kind, change, amount, transfer, movedBy } = movement
+  const wording = useWording()
+  const { kind, change, amount } = movement
   const texts = [
-    s(`kind_${kind}`),
+    wording.s(`kind_${kind}`),
     isZero(change) && groupedAmount(amount),
-    transfer && partText(words, transfer),
-    movedBy && s('movedBy', { party: words.exactParty(movedBy.name) }),
+    ...remarksOf(wording, movement),
   ]
   return <>{texts.filter(Boolean).join(' · ')}</>
 }
 
-function UnderWay({ transfers = [] }: { readonly transfers: Statement['underWay'] }) {
-  const s = useStatementText()
-  const { money, exactParty } = useWords()
+function UnderWay(statement: Statement) {
   return (
     <>
-      {transfers.map((one) => (
-        <p key={one.id} class="notice">
-          {s('underWay', {
-            money: money(one),
-            from: exactParty(one.from),
-            to: exactParty(one.to ?? '?'),
-            group: one.toGroup,
-          })}
+      {underWayTexts(useWording(), statement).map((text, at) => (
+        <p key={at} class="notice">
+          {text}
         </p>
       ))}
     </>
@@ -200,7 +220,7 @@ function Sums({ movements, asset }: Statement) {
 }
 
 function Movements(statement: Statement) {
-  const { start, end, opening, closing, timeZone, underWay } = statement
+  const { start, end, opening, closing, timeZone } = statement
   const movements = withoutSpentLocks(statement.movements)
   const [t, s, { b, exactParty }] = [useText(), useStatementText(), useWords()]
   const { shown, pager } = usePages(t('statement'), movements, ROWS)
@@ -249,7 +269,7 @@ function Movements(statement: Statement) {
         ]}
       />
       {pager}
-      <UnderWay transfers={underWay} />
+      <UnderWay {...statement} />
       <p class="note">{s('notes', { zone: timeZone })}</p>
     </>
   )

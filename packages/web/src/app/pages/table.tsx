@@ -1,4 +1,3 @@
-import { csvHead, csvLine } from '@bcos-ts/common/internal'
 import { Tables } from '@bcos-ts/sdk'
 import { useState } from 'preact/hooks'
 import { Button } from '../parts/buttons.tsx'
@@ -6,19 +5,29 @@ import { Loading, PageTitle, Panel } from '../parts/layout.tsx'
 import { PageLink } from '../parts/references.tsx'
 import { RowDialog } from '../parts/row-dialog.tsx'
 import { FilterForm, RowGrid } from '../parts/row-grid.tsx'
-import { CursorPager, useCursors } from '../parts/table.tsx'
+import { TableExport } from '../parts/table-export.tsx'
+import { CursorPager, useCursors, usePages } from '../parts/table.tsx'
 import { useChain } from '../state/chain.ts'
-import { download } from '../state/download.ts'
 import { useText } from '../state/language.ts'
 import { OnlyForWriters, useMayWrite } from '../state/rights.tsx'
 import type { PageProps } from '../state/route.ts'
 import type { ShownRow } from '../state/row-change.ts'
 import { useReader } from '../state/signer.tsx'
-import { isNumber, readRows, type RowFilter, type TableSource } from '../state/table-rows.ts'
+import {
+  isNumber,
+  isOfKey,
+  readAllRows,
+  readRows,
+  type RowChoice,
+  type RowFilter,
+  type RowOrder,
+  type TableSource,
+} from '../state/table-rows.ts'
 import { useAnswer } from '../state/use-answer.ts'
 
 const PAGE = 100
-const EXPORT_PAGE = 1000
+/** A page holds all rows that it sorts in memory. */
+const SORTED_MAX = 100_000
 
 /** The rows of a table, like a spreadsheet. */
 export function TablePage({ args: [name = ''] }: PageProps) {
@@ -54,46 +63,23 @@ interface RowsProps {
 
 function Rows({ source, columns }: RowsProps) {
   const t = useText()
-  const [filter, setFilter] = useState<RowFilter>()
-  const paging = useCursors()
+  const [choice, setChoice] = useState<RowChoice>({ filter: undefined, order: undefined })
   const [edited, setEdited] = useState<ShownRow | 'new'>()
-  const mayChange = useMayWrite()
-  const position = paging.cursor ?? ''
-  const page = useAnswer(
-    async () => ({ found: await readRows(source, position, { filter, count: PAGE }) }),
-    [position, filter],
-  )
-  const found = page.value?.found
-  const { next, rows } = found ?? { next: null, rows: [] }
+  const [changes, setChanges] = useState(0)
+  const onEdit = useMayWrite() ? setEdited : undefined
+  const onOrder = (order?: RowOrder): void => setChoice({ ...choice, order })
+  const Shown = choice.order === undefined ? StoredRows : SortedRows
   return (
     <Panel>
-      <FilterForm
-        columns={columns}
-        onFilter={(chosen) => {
-          setFilter(chosen)
-          paging.setCursors([])
-        }}
-      />
-      <ComparisonNote filter={filter} />
+      <FilterForm columns={columns} onFilter={(filter) => setChoice({ ...choice, filter })} />
+      <ComparisonNote filter={choice.filter} keyField={source.keyField} />
       <div class="row">
         <OnlyForWriters>
           <Button text={t('addRow')} onClick={() => setEdited('new')} />
         </OnlyForWriters>
-        <ExportButton source={source} columns={columns} filter={filter} />
+        <TableExport {...{ source, columns, choice }} />
       </div>
-      <Loading error={page.error} isQuiet={page.value !== undefined} />
-      {page.value !== undefined && found === undefined && (
-        <p class="notice warning">{t('noRowList')}</p>
-      )}
-      {found !== undefined && (
-        <RowGrid
-          label={source.name}
-          columns={columns}
-          rows={rows}
-          onEdit={mayChange ? setEdited : undefined}
-        />
-      )}
-      <CursorPager label={source.name} {...{ paging, next }} />
+      <Shown key={choice} {...{ source, columns, choice, changes, onOrder, onEdit }} />
       {edited !== undefined && (
         <RowDialog
           source={source}
@@ -101,7 +87,7 @@ function Rows({ source, columns }: RowsProps) {
           row={edited === 'new' ? undefined : edited}
           onClose={() => {
             setEdited(undefined)
-            page.reload()
+            setChanges((before) => before + 1)
           }}
         />
       )}
@@ -109,48 +95,77 @@ function Rows({ source, columns }: RowsProps) {
   )
 }
 
-function ComparisonNote({ filter }: { readonly filter: RowFilter | undefined }) {
-  const t = useText()
-  if (filter === undefined || ['eq', 'ne', 'has'].includes(filter.operation)) return null
-  return <p role="status">{t(isNumber(filter.value) ? 'comparedAsNumbers' : 'comparedAsText')}</p>
+interface ShownProps extends RowsProps {
+  readonly choice: RowChoice
+  /** Counts the changes of this user, after each of which the rows are read again. */
+  readonly changes: number
+  readonly onOrder: (order?: RowOrder) => void
+  readonly onEdit: ((row: ShownRow) => void) | undefined
 }
 
-/** Saves all matching rows, page by page. */
-function ExportButton(props: {
-  readonly source: TableSource
-  readonly columns: readonly string[]
-  readonly filter: RowFilter | undefined
-}) {
+/** Rows in the order of the node, which reads only the shown page. */
+function StoredRows({ source, choice: { filter }, changes, ...grid }: ShownProps) {
   const t = useText()
-  const { source, columns, filter } = props
-  const [count, setCount] = useState<number>()
-  const [error, setError] = useState<unknown>()
-  const save = async (): Promise<void> => {
-    setError(undefined)
-    const pieces = [csvHead(columns)]
-    let saved = 0
-    for (let position: string | null = ''; position !== null;) {
-      const page = await readRows(source, position, { filter, count: EXPORT_PAGE })
-      const rows = page?.rows ?? []
-      pieces.push(rows.map((row) => csvLine(columns.map((name) => row[name] ?? ''))).join(''))
-      saved += rows.length
-      setCount(saved)
-      position = page?.next ?? null
-    }
-    download(new Blob(pieces, { type: 'text/csv' }), `${source.name}.csv`)
+  const paging = useCursors()
+  const position = paging.cursor ?? ''
+  const { value, error } = useAnswer(
+    async () => ({ found: await readRows(source, position, { filter, count: PAGE }) }),
+    [position, changes],
+  )
+  if (value === undefined) return <Loading error={error} />
+  if (value.found === undefined) return <p class="notice warning">{t('noRowList')}</p>
+  const { rows, next } = value.found
+  const isUnfinished = filter !== undefined && next !== null && rows.length < PAGE
+  return (
+    <>
+      <Loading error={error} isQuiet />
+      {isUnfinished && <p class="notice warning">{t('searchGoesOn')}</p>}
+      {(rows.length > 0 || !isUnfinished) && (
+        <RowGrid {...grid} label={source.name} rows={rows} order={undefined} />
+      )}
+      <CursorPager label={source.name} {...{ paging, next }} />
+    </>
+  )
+}
+
+/** An order needs all rows that match. */
+function SortedRows({ source, choice, changes, ...grid }: ShownProps) {
+  const t = useText()
+  const [count, onProgress] = useState(0)
+  const { value, error } = useAnswer(
+    async () => ({ all: await readAllRows(source, choice, { countMax: SORTED_MAX, onProgress }) }),
+    [changes],
+  )
+  const all = value?.all
+  const { shown, pager } = usePages(source.name, typeof all === 'object' ? all : [], PAGE, true)
+  if (value === undefined && error === undefined)
+    return <p class="empty">{t('readingRows', { n: count })}</p>
+  if (typeof all !== 'object') {
+    const why = all === undefined ? t('noRowList') : t('tooManyToSort', { n: SORTED_MAX })
+    return (
+      <>
+        {value === undefined ? <Loading error={error} /> : <p class="notice warning">{why}</p>}
+        <Button text={t('unsort')} onClick={() => grid.onOrder()} />
+      </>
+    )
   }
   return (
     <>
-      <Button
-        text={count === undefined ? t('exportCsv') : t('exporting', { n: count })}
-        disabled={count !== undefined}
-        onClick={() =>
-          void save()
-            .catch(setError)
-            .finally(() => setCount(undefined))
-        }
-      />
       <Loading error={error} isQuiet />
+      <RowGrid {...grid} label={source.name} rows={shown} order={choice.order} />
+      {pager}
     </>
   )
+}
+
+function ComparisonNote(props: {
+  readonly filter: RowFilter | undefined
+  readonly keyField: string
+}) {
+  const t = useText()
+  const { filter, keyField } = props
+  if (filter === undefined) return null
+  if (isOfKey(filter, keyField)) return <p role="status">{t('comparedAsKey')}</p>
+  if (['eq', 'ne', 'has'].includes(filter.operation)) return null
+  return <p role="status">{t(isNumber(filter.value) ? 'comparedAsNumbers' : 'comparedAsText')}</p>
 }

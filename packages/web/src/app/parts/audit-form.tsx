@@ -10,6 +10,7 @@ import { useText } from '../state/language.ts'
 import { organisationsOf } from '../state/names.ts'
 import { useAnswer } from '../state/use-answer.ts'
 import { Button } from './buttons.tsx'
+import { cut } from './chain-lists.tsx'
 import { Form, optionsFrom, SelectField } from './form.tsx'
 import { Field } from './layout.tsx'
 
@@ -83,7 +84,7 @@ function OwnFields({
   readonly controls: ReturnType<typeof controlsOf>
 }) {
   const t = useText()
-  const abi = useContract(fields['contract'] ?? '')?.abi
+  const abi = useContract(chosenContractOf(fields['contract']).contract)?.abi
   const any: Choice = ['', t('anyChoice')]
   const itemsOf = (type: string) => abi?.filter((item) => item.type === type) ?? []
   const named = (
@@ -186,9 +187,15 @@ function controlsOf(
   }
 }
 
-/** Names are not unique, so each has the end of its address. */
+/** The contract of a choice, and its hidden asset if it names one. */
+export function chosenContractOf(choice = ''): { contract: string; asset: string | undefined } {
+  const [, contract = '', asset] = /^(\S*)(?: (.*))?$/s.exec(choice) ?? []
+  return { contract, asset }
+}
+
+/** Names are not unique, so each has the end of its address. All hidden assets share one address. */
 function useContractChoices(kind: Kind): readonly Choice[] {
-  const { client } = useChain()
+  const [t, { client }] = [useText(), useChain()]
   const { value = [] } = useAnswer(async () => {
     const filter = { limit: CHOICES_MAX, order: 'oldest' } as const
     const [tokens, contracts] = await Promise.all([
@@ -196,19 +203,29 @@ function useContractChoices(kind: Kind): readonly Choice[] {
       kind === 'payments' ? undefined : client.index.contracts(filter),
     ])
     const ofTokens = await Promise.all(
-      tokens.items.map(async ({ address }): Promise<Choice> => {
-        const { name, symbol } = await auditOf(client).token(address)
-        return [address, name || symbol]
-      }),
+      tokens.items
+        .filter(({ asset }) => asset === undefined)
+        .map(async ({ address }): Promise<Choice> => {
+          const { name, symbol } = await auditOf(client).token(address)
+          return [address, name || symbol]
+        }),
     )
     const all = new Map([
       ...ofTokens,
       ...(contracts?.items ?? []).map(({ address, name }): Choice => [address, name]),
     ])
-    return Array.from(all, ([address, name]): Choice => [
+    const named = Array.from(all, ([address, name]): Choice => [
       address,
       name === '' ? address : `${name} (…${address.slice(-4)})`,
     ])
-  }, [])
+    const assets = tokens.items.filter(({ asset }) => asset !== undefined)
+    if (assets.length === 0) return named
+    const ofAssets = assets.map(({ address, asset = '' }): Choice => [
+      `${address} ${asset}`,
+      cut(asset),
+    ])
+    const hidden: Choice = [assets[0]!.address, t('allHiddenAssets')]
+    return [...(kind === 'payments' ? ofAssets : []), hidden, ...named]
+  }, [t])
   return value
 }

@@ -20,7 +20,7 @@ import { eventRows } from '@bcos-ts/sdk/internal/audit'
 import type { ComponentChildren } from 'preact'
 import { groupedAmount } from '../state/amounts.ts'
 import { isHeartbeat, useChain } from '../state/chain.ts'
-import { useContract, valueText } from '../state/contracts.ts'
+import { useContract } from '../state/contracts.ts'
 import { functionName, withNativeNames } from '../state/decoding.ts'
 import { useHiddenDecimals } from '../state/hidden-assets.ts'
 import { useTokenDetails } from '../state/index-pages.ts'
@@ -32,6 +32,7 @@ import { Badge } from './layout.tsx'
 import { AddressLink, BlockLink, shortText, TransactionLink } from './references.tsx'
 import { OutcomeBadge } from './status.tsx'
 import type { ItemColumn } from './table.tsx'
+import { Value } from './values.tsx'
 
 const VALUE_MAX = 200
 
@@ -225,10 +226,10 @@ function EventValues(props: { readonly event: IndexedEvent }) {
     <dl class="event-values">
       {(event.arguments ?? raw).slice(0, 16).map(({ name, type, value }, at) => (
         <NamedValue key={at} name={cut(name || String(at))}>
-          {type === 'address' && typeof value === 'string' ? (
-            <AddressLink address={value} />
+          {type === 'address' || typeof value === 'object' ? (
+            <Value parameter={{ name, type }} value={value} />
           ) : (
-            <bdi>{cut(valueText(value))}</bdi>
+            <bdi>{cut(String(value))}</bdi>
           )}
         </NamedValue>
       ))}
@@ -273,7 +274,7 @@ export function Amount(props: {
   if (decimals === undefined) return <>…</>
   return (
     <span class="amount" title={amount}>
-      {groupedAmount(formatAmount(amount, decimals), ofAsset)}
+      {groupedAmount(formatAmount(amount, decimals), decimals)}
     </span>
   )
 }

@@ -1,8 +1,7 @@
 import type { TableRow } from '@bcos-ts/sdk'
-import { useState } from 'preact/hooks'
 import { type TextName, useText } from '../state/language.ts'
 import { looksEqual, type ShownRow } from '../state/row-change.ts'
-import { compareValues, OPERATIONS, type RowFilter } from '../state/table-rows.ts'
+import { OPERATIONS, type RowFilter, type RowOrder } from '../state/table-rows.ts'
 import { Button, RowButton } from './buttons.tsx'
 import { Form, type FormValues, InputField, optionsOf, SelectField } from './form.tsx'
 
@@ -26,8 +25,7 @@ export function FilterForm({
   const t = useText()
   const submit = ({ text }: FormValues): void => {
     const operation = OPERATIONS.find((one) => one === text('operation')) ?? 'eq'
-    const value = text('value')
-    onFilter(value === '' ? undefined : { column: text('column'), operation, value })
+    onFilter({ column: text('column'), operation, value: text('value') })
   }
   return (
     <Form
@@ -50,25 +48,21 @@ export function FilterForm({
   )
 }
 
-interface Order {
-  readonly column: string
-  readonly isDescending: boolean
-}
-
-/** A page of rows. The headings sort it. */
+/** A page of rows. The headings choose the order of all rows. */
 export function RowGrid(props: {
   readonly label: string
   readonly columns: readonly string[]
   readonly rows: readonly TableRow[]
+  readonly order: RowOrder | undefined
+  readonly onOrder: (order: RowOrder) => void
   /** `undefined` for users who may not change rows. */
   readonly onEdit: ((row: ShownRow) => void) | undefined
 }) {
   const t = useText()
-  const { label, columns, rows, onEdit } = props
-  const [order, setOrder] = useState<Order>()
+  const { label, columns, rows, order, onOrder, onEdit } = props
   if (rows.length === 0) return <p class="empty">{t('noRows')}</p>
   const toggle = (column: string): void =>
-    setOrder({ column, isDescending: order?.column === column && !order.isDescending })
+    onOrder({ column, isDescending: order?.column === column && !order.isDescending })
   return (
     <div class="scroll sheet" role="group" aria-label={label} tabIndex={0}>
       <table>
@@ -90,7 +84,7 @@ export function RowGrid(props: {
           </tr>
         </thead>
         <tbody>
-          {sorted(rows, order).map((row, index) => (
+          {rows.map((row, index) => (
             <tr key={index}>
               {columns.map((column) => (
                 <td key={column}>
@@ -118,14 +112,7 @@ function twinOf(row: TableRow, rows: readonly TableRow[]): number {
   return rows.filter((one) => looksEqual(one, row)).indexOf(row)
 }
 
-function sortOf(column: string, order: Order | undefined): 'ascending' | 'descending' | 'none' {
+function sortOf(column: string, order: RowOrder | undefined): 'ascending' | 'descending' | 'none' {
   if (order?.column !== column) return 'none'
   return order.isDescending ? 'descending' : 'ascending'
-}
-
-function sorted(rows: readonly TableRow[], order: Order | undefined): readonly TableRow[] {
-  if (order === undefined) return rows
-  const { column, isDescending } = order
-  const ascending = rows.toSorted((a, b) => compareValues(a[column] ?? '', b[column] ?? ''))
-  return isDescending ? ascending.toReversed() : ascending
 }

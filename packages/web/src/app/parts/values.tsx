@@ -44,13 +44,16 @@ interface ValueProps {
 }
 
 /** Texts have quotes, so that one cannot look like several values. */
-function Value({ parameter = { name: '', type: '' }, value }: ValueProps) {
+export function Value({ parameter = { name: '', type: '' }, value }: ValueProps) {
   const t = useText()
   const [isWhole, setWhole] = useState(false)
   const { type, components = [] } = parameter
   if (typeof value !== 'object') {
     if (type === 'address') return <Party address={String(value)} />
-    const isText = type === 'string' && parameter.indexed !== true
+    // The index does not name the types in a struct.
+    const isUnknown =
+      type === '' && typeof value === 'string' && !/^(?:-?\d+|0x[\da-f]*)$/.test(value)
+    const isText = isUnknown || (type === 'string' && parameter.indexed !== true)
     return <LongText text={isText ? withoutBidi(JSON.stringify(value)) : String(value)} />
   }
   if (!type.endsWith(']')) {

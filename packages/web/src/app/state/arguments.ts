@@ -1,22 +1,78 @@
+/**
+ * The arguments of a function, from the fields of a form. Each single value has a field, a struct has those of its members,
+ * and a list has a hidden field with its length before those of its items.
+ * @module
+ */
+import { standardSuite } from '@bcos-ts/crypto'
 import type { AbiParameter, AbiValue } from '@bcos-ts/protocol/abi'
-import { InvalidAbiError } from '@bcos-ts/protocol/internal'
+import { encodeInput } from '@bcos-ts/sdk'
 
-/** Numbers that JSON would round. */
-const LONG_NUMBER = /(?<=[[,:]\s*)-?\d{16,}(?=\s*[,\]}])/g
+/** The item of a list, and its length if that is fixed; `undefined` for another type. */
+export function listOf(
+  parameter: AbiParameter,
+): { readonly item: AbiParameter; readonly length: number | undefined } | undefined {
+  const [, type, length] = /^(.*)\[(\d*)\]$/.exec(parameter.type) ?? []
+  if (type === undefined) return undefined
+  return { item: { ...parameter, name: '', type }, length: length ? Number(length) : undefined }
+}
 
-/** The typed values of a form, for the codec, which checks simple values. Lists and structs are JSON. */
+/** A list of numbers, addresses or bytes has one field for all, because no separator can be part of an item. */
+export const isWord = ({ type }: AbiParameter): boolean => !/^(?:string|tuple)|\]$/.test(type)
+
+const isBracketed = (text: string): boolean => /^\[[^]*\]$/.test(text)
+const normalised = (text: string): string => text.normalize('NFKC').trim()
+
+/** Items are separated by blanks, commas or semicolons. A list of JSON fits too. */
+function wordsOf(typed: string): readonly string[] {
+  const text = normalised(typed)
+  const words = (isBracketed(text) ? text.slice(1, -1) : text).match(/[^\s,;、]+/g) ?? []
+  return words.map((word) => word.replace(/^"(.*)"$/, '$1'))
+}
+
+/** `texts` are those of all fields, in their order. No number passes through a floating-point value. */
 export function argumentsOf(
   inputs: readonly AbiParameter[],
   texts: readonly string[],
 ): readonly AbiValue[] {
-  return inputs.map((input, index) => {
-    const text = texts[index] ?? ''
-    const isList = input.type.endsWith(']') || input.type.startsWith('tuple')
-    if (!isList) return input.type === 'string' ? text : text.trim()
-    try {
-      return JSON.parse(text.replaceAll(LONG_NUMBER, '"$&"'))
-    } catch {
-      throw new InvalidAbiError(input.type, `${input.name}: a list such as [1, 2] is expected`)
-    }
-  })
+  const fields = texts.values()
+  const next = (): string => fields.next().value ?? ''
+  const valueOf = (parameter: AbiParameter): AbiValue => {
+    const item = listOf(parameter)?.item
+    if (item !== undefined)
+      return isWord(item)
+        ? wordsOf(next())
+        : Array.from({ length: Number(next()) }, () => valueOf(item))
+    if (parameter.type === 'tuple') return (parameter.components ?? []).map(valueOf)
+    return parameter.type === 'string' ? next() : normalised(next())
+  }
+  return inputs.map(valueOf)
+}
+
+/** Why the text of a field is no value of its type. */
+export type ArgumentProblem =
+  | { readonly kind: 'thousands' }
+  | { readonly kind: 'length'; readonly length: number }
+  | { readonly kind: 'value'; readonly type: string; readonly position?: number }
+
+export function problemOf(parameter: AbiParameter, typed: string): ArgumentProblem | undefined {
+  const text = normalised(typed)
+  const { item, length } = listOf(parameter) ?? {}
+  if (item === undefined)
+    return fits(parameter, text) ? undefined : { kind: 'value', type: parameter.type }
+  if (!isBracketed(text) && /(?<![\da-fx])\d{1,3},\d{3}(?![\da-fx])/i.test(text))
+    return { kind: 'thousands' }
+  const words = wordsOf(text)
+  const wrong = words.findIndex((word) => !fits(item, word))
+  if (wrong >= 0) return { kind: 'value', type: item.type, position: wrong + 1 }
+  return length === undefined || length === words.length ? undefined : { kind: 'length', length }
+}
+
+/** The SDK decides, so the form refuses what it would refuse, also an address with a wrong checksum. */
+function fits(input: AbiParameter, text: string): boolean {
+  try {
+    encodeInput([{ type: 'function', name: 'f', inputs: [input] }], 'f', [text], standardSuite)
+    return true
+  } catch {
+    return false
+  }
 }

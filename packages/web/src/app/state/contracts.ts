@@ -130,7 +130,3 @@ async function nativeContract(address: string): Promise<KnownContract | undefine
   // oxlint-disable-next-line typescript/no-unsafe-type-assertion -- JSON has no literal types
   return found && { address, name, abi: found.abi as AnyAbi, origin: 'native' }
 }
-
-/** A decoded value for people: text as it is, lists in brackets. */
-export const valueText = (value: unknown): string =>
-  Array.isArray(value) ? `[${value.map(valueText).join(', ')}]` : String(value)

@@ -14,7 +14,7 @@ import {
   signatureOf,
   TOKEN_ABIS,
 } from '@bcos-ts/protocol/internal/abi'
-import type { IndexedEvent } from '@bcos-ts/protocol/internal/ports'
+import type { ArgumentValue, IndexedEvent } from '@bcos-ts/protocol/internal/ports'
 import type { AnyAbi, ReceiptLog } from '@bcos-ts/sdk'
 import { orNothing } from './or-nothing.ts'
 
@@ -106,7 +106,10 @@ export function withNativeNames(
   const values = found.parameters.map(({ name, type }, at) => ({
     name,
     type,
-    value: String(found.values[at]),
+    value: argumentValueOf(found.values[at]!),
   }))
   return { ...event, event: found.item.name ?? null, arguments: values }
 }
+
+const argumentValueOf = (value: DecodedAbiValue): ArgumentValue =>
+  typeof value === 'object' ? value.map(argumentValueOf) : String(value)

@@ -10,6 +10,7 @@ import { HIDDEN_TEXTS } from '../texts/hidden.ts'
 import { INBOX_TEXTS } from '../texts/inbox.ts'
 import { OVERVIEW_TEXTS } from '../texts/overview.ts'
 import { SENTENCE_TEXTS } from '../texts/sentences.ts'
+import { VALUE_TEXTS } from '../texts/values.ts'
 import { isText, readStored } from './storage.ts'
 import { type Language, type TextValues, translatorOf } from './translator.ts'
 
@@ -24,6 +25,7 @@ const TEXTS = {
   ...INBOX_TEXTS,
   ...OVERVIEW_TEXTS,
   ...SENTENCE_TEXTS,
+  ...VALUE_TEXTS,
 }
 
 export type { Language }

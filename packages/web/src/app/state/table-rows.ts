@@ -5,7 +5,7 @@
 import * as declared from '@bcos-ts/protocol/internal/methods'
 import { type Client, type SigningAccount, type TableRow, Tables } from '@bcos-ts/sdk'
 import { ask } from '@bcos-ts/sdk/internal'
-import { unlessRefused } from '../net/node-errors.ts'
+import { isUnknownMethod } from '../net/node-errors.ts'
 
 export const OPERATIONS = ['eq', 'ne', 'gt', 'ge', 'lt', 'le', 'has'] as const
 
@@ -13,6 +13,17 @@ export interface RowFilter {
   readonly column: string
   readonly operation: (typeof OPERATIONS)[number]
   readonly value: string
+}
+
+export interface RowOrder {
+  readonly column: string
+  readonly isDescending: boolean
+}
+
+/** Which rows of a table a page shows and exports. */
+export interface RowChoice {
+  readonly filter: RowFilter | undefined
+  readonly order: RowOrder | undefined
 }
 
 export interface RowPage {
@@ -29,6 +40,7 @@ export interface TableSource {
 }
 
 const BATCH = 500
+const ALL_BATCH = 1000
 /** Rows that one search reads before it asks whether to go on. */
 const SEARCHED_MAX = 20_000
 
@@ -41,7 +53,7 @@ export async function readRows(
   if (filter === undefined) return readPage(source, position, count)
   const { client, reader, name, keyField } = source
   // The contract finds the rows of a key at once.
-  if (filter.column === keyField && filter.operation === 'eq') {
+  if (isOfKey(filter, keyField)) {
     const rows = await new Tables(client, reader).select(name, filter.value)
     return { rows, next: null }
   }
@@ -57,27 +69,71 @@ export async function readRows(
   return { rows: found, next }
 }
 
+export const isOfKey = ({ column, operation, value }: RowFilter, keyField: string): boolean =>
+  column === keyField && operation === 'eq' && value !== ''
+
+/** All rows of a choice, in its order. `undefined` when the node cannot list rows. */
+export async function readAllRows(
+  source: TableSource,
+  { filter, order }: RowChoice,
+  {
+    countMax,
+    onProgress,
+  }: { readonly countMax: number; readonly onProgress?: (count: number) => void },
+): Promise<readonly TableRow[] | 'tooMany' | undefined> {
+  const rows: TableRow[] = []
+  for (let position: string | null = ''; position !== null;) {
+    const page: RowPage | undefined = await readRows(source, position, { filter, count: ALL_BATCH })
+    if (page === undefined) return undefined
+    for (const row of page.rows) rows.push(row)
+    if (rows.length > countMax) return 'tooMany'
+    onProgress?.(rows.length)
+    position = page.next
+  }
+  return order === undefined ? rows : sorted(rows, order)
+}
+
+/** Numbers come before texts, and empty values stay last in both directions. */
+function sorted(rows: readonly TableRow[], { column, isDescending }: RowOrder): TableRow[] {
+  const ranked = rows.map((row) => {
+    const text = row[column] ?? ''
+    return { row, text, rank: text.trim() === '' ? 2 : Number(!isNumber(text)) }
+  })
+  const sign = isDescending ? -1 : 1
+  return ranked
+    .toSorted((a, b) => a.rank - b.rank || sign * compareValues(a.text, b.text))
+    .map(({ row }) => row)
+}
+
+/** Nodes of other implementations lack these methods, and some databases answer `null`. */
+async function unlessUnknown<T>(answer: Promise<T | null>): Promise<T | undefined> {
+  try {
+    return (await answer) ?? undefined
+  } catch (error) {
+    if (isUnknownMethod(error)) return undefined
+    throw error
+  }
+}
+
 async function readPage(
   { client, name }: TableSource,
   position: string,
   count: number,
 ): Promise<RowPage | undefined> {
-  // Nodes of other implementations do not have this method, and some databases cannot list rows.
-  const page = await unlessRefused(ask(client, declared.getTableRows, name, position, count))
+  const page = await unlessUnknown(ask(client, declared.getTableRows, name, position, count))
   return page ? { rows: page.rows, next: page.next ?? null } : undefined
 }
 
 export type TableList = NonNullable<declared.ResultOf<typeof declared.getTables>>
 
 export async function listTables(client: Client, after: string): Promise<TableList | undefined> {
-  return (await unlessRefused(ask(client, declared.getTables, after, 100))) ?? undefined
+  return unlessUnknown(ask(client, declared.getTables, after, 100))
 }
 
 function matches(row: TableRow, { column, operation, value }: RowFilter): boolean {
   const own = row[column] ?? ''
   if (operation === 'has') return own.toLowerCase().includes(value.toLowerCase())
-  if (operation === 'eq') return own === value
-  if (operation === 'ne') return own !== value
+  if (operation === 'eq' || operation === 'ne') return isEqual(own, value) === (operation === 'eq')
   if (own.trim() === '' || (isNumber(value) && !isNumber(own))) return false
   const order = compareValues(own, value)
   if (operation === 'gt') return order > 0
@@ -85,16 +141,33 @@ function matches(row: TableRow, { column, operation, value }: RowFilter): boolea
   return operation === 'lt' ? order < 0 : order <= 0
 }
 
-export function isNumber(text: string): boolean {
-  return text.trim() !== '' && Number.isFinite(Number(text))
+/** `25.5` equals `25.50`. A text with a leading zero, such as `007`, is a code, and equals only itself. */
+function isEqual(a: string, b: string): boolean {
+  const areAmounts = [a, b].every((one) => DECIMAL.test(one) && !/^\s*[+-]?0\d/.test(one))
+  return a === b || (areAmounts && compareValues(a, b) === 0)
 }
 
-const INTEGER = /^\s*[+-]?\d+\s*$/
+const DECIMAL = /^\s*[+-]?\d+(?:\.\d+)?\s*$/
+
+/** An address is no number here, although JavaScript reads it as one. */
+export function isNumber(text: string): boolean {
+  return DECIMAL.test(text) || /^\s*[+-]?(?:\d+\.?\d*|\.\d+)(?:e[+-]?\d{1,2})?\s*$/i.test(text)
+}
+
+/** A decimal text as a whole number with `decimals` digits behind its point. */
+function scaled(text: string, decimals: number): bigint {
+  const [whole = '', fraction = ''] = text.trim().split('.')
+  return BigInt(whole + fraction.padEnd(decimals, '0'))
+}
+
 const COLLATOR = new Intl.Collator('en', { numeric: true })
 
 /** Numbers by value, whatever their length. Other text by its letters and groups of digits, which orders dates. */
 export function compareValues(a: string, b: string): number {
-  if (INTEGER.test(a) && INTEGER.test(b)) return Math.sign(Number(BigInt(a) - BigInt(b)))
+  if (DECIMAL.test(a) && DECIMAL.test(b)) {
+    const decimals = Math.max(...[a, b].map((one) => one.trim().split('.')[1]?.length ?? 0))
+    return Math.sign(Number(scaled(a, decimals) - scaled(b, decimals)))
+  }
   if (isNumber(a) && isNumber(b)) return Number(a) - Number(b)
   return COLLATOR.compare(digitGroups(a), digitGroups(b))
 }

@@ -301,7 +301,6 @@ export const COMMON_TEXTS = {
   removeRow: ['Sign and remove', '签名并删除'],
   requests: ['Requests to join', '加入申请'],
   result: ['Result', '结果'],
-  returned: ['Returned {values}', '返回 {values}'],
   revoke: ['Revoke', '撤销'],
   revokeCertificate: ['Revoke', '吊销'],
   revokeOf: ['Revoke the certificate of {name}', '吊销 {name} 的证书'],

@@ -1,24 +1,27 @@
-import { bareHex } from '@bcos-ts/common/internal'
-import { type AbiItem, signatureOf } from '@bcos-ts/protocol/abi'
+import { bareHex, messageOf } from '@bcos-ts/common/internal'
 import { errorCodeOf, outcomeOf, resultCodeMessage } from '@bcos-ts/protocol/internal'
-import { Contract, type TransactionReceipt } from '@bcos-ts/sdk'
+import { type AbiItem, canonicalType, signatureOf } from '@bcos-ts/protocol/internal/abi'
+import { Contract, type SigningAccount, type TransactionReceipt } from '@bcos-ts/sdk'
 import { assertPayableCall } from '@bcos-ts/sdk/internal'
-import { useState } from 'preact/hooks'
-import { OutcomeText, useAction, useTask } from '../../state/action.tsx'
+import { useRef, useState } from 'preact/hooks'
+import { OutcomeText, useAction } from '../../state/action.tsx'
 import { argumentsOf } from '../../state/arguments.ts'
+import { failureText } from '../../state/call-failure.ts'
 import { useChain } from '../../state/chain.ts'
-import { type KnownContract, valueText } from '../../state/contracts.ts'
-import { decodeValues } from '../../state/decoding.ts'
+import type { KnownContract } from '../../state/contracts.ts'
+import { type Decoded, decodeValues } from '../../state/decoding.ts'
 import { useText } from '../../state/language.ts'
 import { orNothing } from '../../state/or-nothing.ts'
 import { OnlyForWriters } from '../../state/rights.tsx'
-import { useReader } from '../../state/signer.tsx'
+import { useReader, useSigner } from '../../state/signer.tsx'
 import { ArgumentFields } from '../argument-fields.tsx'
 import { Button, TaskButton } from '../buttons.tsx'
 import { EventTable } from '../events.tsx'
 import { Form, type FormValues } from '../form.tsx'
 import { Panel } from '../layout.tsx'
-import { TransactionLink } from '../references.tsx'
+import { AddressLink, TransactionLink } from '../references.tsx'
+import { ValueList } from '../values.tsx'
+import { ValueField, withCoins } from './value-field.tsx'
 
 /** A form for each function. Viewers get only those that read. */
 export function FunctionPanels({ contract }: { readonly contract: KnownContract }) {
@@ -57,33 +60,94 @@ interface FormProps {
   readonly item: AbiItem
 }
 
+/** The names of the parameters tell overloads apart, and so do their types. */
+function Heading({ item: { name = '', inputs = [] } }: Pick<FormProps, 'item'>) {
+  const parameters = inputs.map((one) => `${canonicalType(one)} ${one.name}`.trim())
+  return (
+    <summary>
+      <span>{name}</span>
+      <span class="note">({parameters.join(', ')})</span>
+    </summary>
+  )
+}
+
+interface Reading {
+  /** `undefined` without an open key. */
+  readonly caller: string | undefined
+  readonly result: Decoded | string
+}
+
 function ReadForm({ contract, item }: FormProps) {
   const t = useText()
   const { client } = useChain()
-  const reader = useReader()
-  const { outcome: result, run } = useTask()
-  const { inputs = [], name = '' } = item
-  const read = ({ texts }: FormValues): Promise<void> =>
-    run(async () => {
-      const target = new Contract(contract.address, { client, account: reader, abi: contract.abi })
+  const [signer, nobody] = [useSigner(), useReader()]
+  const [reading, setReading] = useState<Reading>()
+  const latest = useRef<FormValues>(undefined)
+  const { inputs = [], outputs = [] } = item
+  const call = async (
+    account: SigningAccount,
+    { texts }: FormValues,
+  ): Promise<Reading['result']> => {
+    const target = new Contract(contract.address, { client, account, abi: contract.abi })
+    try {
       const values = await target.call(signatureOf(item), ...argumentsOf(inputs, texts('argument')))
-      return { isGood: true, text: values.map(valueText).join('\n') }
-    })
+      return { parameters: outputs, values }
+    } catch (error) {
+      return failureText(t, error)
+    }
+  }
+  const read = async (form: FormValues, account = signer.account): Promise<void> => {
+    latest.current = form
+    setReading(undefined)
+    const result = await call(account ?? nobody, form).catch(messageOf)
+    if (latest.current === form) setReading({ caller: account?.address0x, result })
+  }
+  // A result belongs to the entries with which it was read.
+  const forget = (): void => {
+    latest.current = undefined
+    setReading(undefined)
+  }
+  const readWithKey = async (): Promise<void> => {
+    const [form, account] = [latest.current, await signer.request()]
+    if (form !== undefined && account !== undefined) await read({ ...form }, account)
+  }
   return (
     <details class="function">
-      <summary>{name}</summary>
-      <Form class="row" onSend={read}>
+      <Heading item={item} />
+      <Form class="row" onSend={(form) => read(form)} onInput={forget}>
         <ArgumentFields inputs={inputs} />
         <Button text={t('read')} />
       </Form>
       <div role="status">
-        {result !== undefined && (
-          <pre class={`notice ${result.isGood ? 'plain' : 'bad'}`}>
-            <bdi>{result.text}</bdi>
-          </pre>
-        )}
+        {reading !== undefined && <ReadResult {...reading} item={item} onKey={readWithKey} />}
       </div>
     </details>
+  )
+}
+
+function ReadResult(props: Reading & Pick<FormProps, 'item'> & { readonly onKey: () => unknown }) {
+  const t = useText()
+  const { result, caller, item, onKey } = props
+  return (
+    <>
+      {typeof result === 'string' ? (
+        <p class="notice bad">
+          <bdi>{result}</bdi>
+        </p>
+      ) : (
+        <ValueList {...result} />
+      )}
+      {item.stateMutability !== 'pure' && (
+        <p class="note">
+          {caller === undefined ? t('calledAsNobody') : t('calledAs')}{' '}
+          {caller === undefined ? (
+            <Button text={t('callAsKey')} class="small" onClick={onKey} />
+          ) : (
+            <AddressLink address={caller} />
+          )}
+        </p>
+      )}
+    </>
   )
 }
 
@@ -92,34 +156,38 @@ function WriteForm({ contract, item }: FormProps) {
   const { client } = useChain()
   const action = useAction()
   const [receipt, setReceipt] = useState<TransactionReceipt>()
-  const { inputs = [], outputs = [], name = '' } = item
-  const send = ({ texts }: FormValues): void => {
-    setReceipt(undefined)
+  const { inputs = [], outputs = [] } = item
+  const { address, abi } = contract
+  const send = (form: FormValues): void => {
     void action.run(async (account) => {
-      const { address, abi } = contract
-      const target = new Contract(address, { client, account, abi })
-      const [signature, given] = [signatureOf(item), argumentsOf(inputs, texts('argument'))]
+      setReceipt(undefined)
+      const target = new Contract(address, { client, account: withCoins(account, form), abi })
+      const [signature, given] = [signatureOf(item), argumentsOf(inputs, form.texts('argument'))]
       await assertPayableCall(client, signature, given)
       const sent = await target.transact(signature, ...given)
       setReceipt(sent)
-      await client.requireSuccess(sent, abi)
-      const code = errorCodeOf(bareHex(address), sent.output)
-      if (code !== undefined) {
-        const isGood = outcomeOf(bareHex(address), sent) === 'success'
-        return { isGood, text: `${resultCodeMessage(code)} (${code})` }
+      try {
+        await client.requireSuccess(sent, abi)
+      } catch (error) {
+        return { isGood: false, text: failureText(t, error) }
       }
-      const values = decodeValues(outputs, sent.output)?.values.map(valueText).join(', ') ?? ''
-      return { isGood: true, text: values === '' ? t('done') : t('returned', { values }) }
+      const code = errorCodeOf(bareHex(address), sent.output)
+      if (code === undefined) return { isGood: true, text: t('done') }
+      const isGood = outcomeOf(bareHex(address), sent) === 'success'
+      return { isGood, text: `${resultCodeMessage(code)} (${code})` }
     })
   }
+  const results = receipt?.status === 0 ? decodeValues(outputs, receipt.output) : undefined
   return (
     <details class="function">
-      <summary>{name}</summary>
+      <Heading item={item} />
       <Form class="row" onSend={send}>
         <ArgumentFields inputs={inputs} />
+        <ValueField item={item} />
         <TaskButton task={action} text={t('signAndSend')} />
       </Form>
       <OutcomeText action={action} />
+      {results !== undefined && <ValueList {...results} />}
       {receipt !== undefined && (
         <>
           <p>
