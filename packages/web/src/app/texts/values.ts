@@ -4,7 +4,7 @@ export const VALUE_TEXTS = {
   addUpAgain: ['Add up again', '重新汇总'],
   addUpAll: ['Add up all', '汇总全部'],
   allHiddenAssets: ['All hidden assets', '全部隐匿资产'],
-  callAsKey: ['Read with a key', '用密钥查询'],
+  callAsKey: ['Read with a key', '用私钥查询'],
   calledAs: ['Called as', '调用者'],
   calledAsNobody: [
     'Called without an account. A result that depends on the caller is that of the zero address.',
