@@ -6,7 +6,7 @@
 import { readFileSync, statfsSync } from 'node:fs'
 import { join } from 'node:path'
 import { type Clock, type Logger, messageOf, type Startable } from '@bcos-ts/common/internal'
-import { replaceFile } from '@bcos-ts/common/internal/files'
+import { diskSpaceOf, replaceFile } from '@bcos-ts/common/internal/files'
 import type { BlockStore } from '@bcos-ts/protocol/ports'
 
 const HOUR_MS = 3_600_000
@@ -32,10 +32,7 @@ function samplesOf(dataFolder: string, nowMs: number): readonly Sample[] {
   ]).filter(([timeMs]) => timeMs <= nowMs && nowMs - timeMs <= WINDOW_MS)
 }
 
-function useOf(dataFolder: string): { readonly used: number; readonly free: number } {
-  const { blocks, bfree, bavail, bsize } = statfsSync(dataFolder)
-  return { used: (blocks - bfree) * bsize, free: bavail * bsize }
-}
+const useOf = (dataFolder: string) => diskSpaceOf(statfsSync(dataFolder))
 
 /** Notes the used bytes after a block, every six hours. A failure is only logged. */
 export function recordDiskUse(

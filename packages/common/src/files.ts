@@ -34,6 +34,7 @@ import { recordOf } from './record.ts'
 import { editTextFile } from './settings-file.ts'
 
 export { describeDenial, isDenied } from './denied-permission.ts'
+export { diskSpaceOf } from './disk-space.ts'
 
 type Content = string | Uint8Array
 

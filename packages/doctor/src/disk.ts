@@ -5,6 +5,7 @@
 import { existsSync, statSync } from 'node:fs'
 import { statfs } from 'node:fs/promises'
 import { daysUntilFull, whyNoRoom } from '@bcos-ts/chain-data/internal'
+import { diskSpaceOf } from '@bcos-ts/common/internal/files'
 import type { GroupSettings } from '@bcos-ts/node'
 import { systemCodeOf, systemReasonOf } from '@bcos-ts/shell/internal'
 import { type Finding, ok, skipped, warning, wrong } from './finding.ts'
@@ -43,13 +44,13 @@ async function checkDisk(folder: string, days: number): Promise<Finding> {
   if (error !== undefined) {
     return wrong(check, say('diskFull', { folder, reason: systemReasonOf(error), code }), MAKE_ROOM)
   }
-  const { bavail, bsize } = await statfs(folder)
-  const size = ((bavail * bsize) / GIB).toFixed(1)
+  const bytes = diskSpaceOf(await statfs(folder)).free
+  const size = (bytes / GIB).toFixed(1)
   const free =
     days < DAYS_SHOWN
       ? say('diskFilling', { size, days: Math.floor(days) })
       : say('diskFree', { size })
-  return bavail * bsize < GIB || days < DAYS_MIN ? warning(check, free, ADD_ROOM) : ok(check, free)
+  return bytes < GIB || days < DAYS_MIN ? warning(check, free, ADD_ROOM) : ok(check, free)
 }
 
 const MAKE_ROOM = say('diskFullRemedy')

@@ -5,6 +5,7 @@
 import { rmSync, statfsSync } from 'node:fs'
 import type { Logger } from '@bcos-ts/common'
 import { createThrottle } from '@bcos-ts/common/internal'
+import { diskSpaceOf } from '@bcos-ts/common/internal/files'
 import type { StoreCipher } from '@bcos-ts/protocol/ports'
 import { createLevelDraft, DraftBatch, type LevelDraft } from '@bcos-ts/storage-crud/internal/level'
 import { ImportFailedError } from '../errors.ts'
@@ -71,10 +72,10 @@ const sumOf = (parts: readonly ChainPart[]): number =>
   parts.reduce((sum, { bytes }) => sum + bytes, 0)
 
 function assertRoom(dataFolder: string, bytes: number): void {
-  const { bavail, bsize, blocks } = statfsSync(dataFolder)
+  const disk = diskSpaceOf(statfsSync(dataFolder))
   // Some network file systems report no size.
-  if (blocks === 0 || bavail * bsize >= bytes) return
-  const [needed, free] = [Math.ceil(bytes / MEGABYTE), Math.floor((bavail * bsize) / MEGABYTE)]
+  if (disk.size === 0 || disk.free >= bytes) return
+  const [needed, free] = [Math.ceil(bytes / MEGABYTE), Math.floor(disk.free / MEGABYTE)]
   throw new ImportFailedError(
     dataFolder,
     `the copy needs ${needed} MB, and the disk has ${free} MB free`,

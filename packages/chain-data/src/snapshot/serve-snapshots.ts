@@ -1,6 +1,7 @@
 import { existsSync } from 'node:fs'
 import { mkdir, readdir, stat, statfs } from 'node:fs/promises'
 import { join } from 'node:path'
+import { diskSpaceOf } from '@bcos-ts/common/internal/files'
 import type { Served } from '@bcos-ts/common/internal/threads'
 import type { SnapshotPoint } from '@bcos-ts/ledger/internal'
 import { scanWithout } from '@bcos-ts/protocol/internal/parts'
@@ -78,7 +79,7 @@ export function serveSnapshots(
 
 /** The group needs the disk more than new members need a snapshot. */
 async function assertRoom(path: string): Promise<void> {
-  const { bavail, bsize } = await statfs(path)
+  const { free } = diskSpaceOf(await statfs(path))
   const names = await readdir(path)
   // The database removes files at any time.
   const sizes = await Promise.all(
@@ -90,7 +91,7 @@ async function assertRoom(path: string): Promise<void> {
     ),
   )
   const bytes = sizes.reduce((sum, size) => sum + size, 0)
-  if (bavail * bsize < ROOM_FACTOR * bytes) {
-    throw new RangeError(`the disk has ${bavail * bsize} free bytes, and the database ${bytes}`)
+  if (free < ROOM_FACTOR * bytes) {
+    throw new RangeError(`the disk has ${free} free bytes, and the database ${bytes}`)
   }
 }

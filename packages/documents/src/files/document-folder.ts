@@ -7,6 +7,7 @@ import { readdir, rm, stat, statfs, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { assert } from '@bcos-ts/common'
 import {
+  diskSpaceOf,
   makeFolderAsync,
   moveFileAsync,
   replaceFileAsync,
@@ -171,8 +172,8 @@ export class DocumentFolder implements DocumentStore {
 
   async #requireRoom(bytes: number): Promise<void> {
     const { folder } = this.#place
-    const { bavail, blocks, bsize } = await statfs(folder)
-    if (bavail * bsize - bytes >= Math.min(RESERVE_BYTES, (blocks * bsize) / 10)) return
+    const { free, size } = diskSpaceOf(await statfs(folder))
+    if (free - bytes >= Math.min(RESERVE_BYTES, size / 10)) return
     throw new DocumentError(`the disk of ${folder} has no room for ${bytes} more bytes`)
   }
 }

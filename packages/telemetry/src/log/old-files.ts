@@ -1,5 +1,6 @@
 import { readdirSync, rmSync, statfsSync, statSync } from 'node:fs'
 import { join } from 'node:path'
+import { diskSpaceOf } from '@bcos-ts/common/internal/files'
 
 /** Limits for old log files. 0 means no limit. */
 export interface KeptFiles {
@@ -43,6 +44,5 @@ function fileAt(path: string): OldFile {
 }
 
 function freeBytes(folder: string): number {
-  const { bavail, bsize } = statfsSync(folder)
-  return bavail * bsize
+  return diskSpaceOf(statfsSync(folder)).free
 }

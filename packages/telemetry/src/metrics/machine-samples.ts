@@ -1,5 +1,6 @@
 import { readFile, stat, statfs } from 'node:fs/promises'
 import { join } from 'node:path'
+import { diskSpaceOf } from '@bcos-ts/common/internal/files'
 import type { KeyPair } from '@bcos-ts/protocol/ports'
 import type { Sample } from './samples.ts'
 
@@ -54,10 +55,10 @@ function samplesOfToken(token: Machine['token']): readonly Sample[] {
 }
 
 async function samplesOfDisk(folder: string, path: string): Promise<readonly Sample[]> {
-  const { bavail, blocks, bsize } = await statfs(path)
+  const { free, size } = diskSpaceOf(await statfs(path))
   return [
-    ['bcos_disk_free_bytes', bavail * bsize, { folder }],
-    ['bcos_disk_size_bytes', blocks * bsize, { folder }],
+    ['bcos_disk_free_bytes', free, { folder }],
+    ['bcos_disk_size_bytes', size, { folder }],
   ]
 }
 
