@@ -2,7 +2,8 @@ import { execFileSync } from 'node:child_process'
 import { cpSync, mkdtempSync, rmSync, statSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { expect, it, onTestFinished } from 'vitest'
+import { ClassicLevel } from 'classic-level'
+import { expect, it, onTestFinished, vi } from 'vitest'
 import { Journal } from './journal.ts'
 
 async function run<T>(folder: string, work: (journal: Journal) => Promise<T> | T): Promise<T> {
@@ -54,4 +55,18 @@ it('a journal is a copy after its backup was written over its files', async () =
   chmod(folder)
   execFileSync('cp', ['-a', `${copy}/.`, folder])
   expect(await copyIdOf(folder)).toBeDefined()
+})
+
+it('a journal erases a range without the unsynced `clear` of LevelDB', async () => {
+  const clear = vi.spyOn(ClassicLevel.prototype, 'clear')
+  onTestFinished(() => clear.mockRestore())
+  const { folder } = await original()
+  const keys = Array.from({ length: 2500 }, (_, at) => `sums/${at}`)
+  await run(folder, async (journal) => {
+    await journal.write([...keys, 'terms'].map((key) => [key, 'value']))
+    await journal.erase({ gt: 'sums/', lt: 'sums/~' })
+  })
+  const kept = await run(folder, (journal) => [...keys, 'terms'].filter((key) => journal.get(key)))
+  expect(kept).toEqual(['terms'])
+  expect(clear).not.toHaveBeenCalled()
 })

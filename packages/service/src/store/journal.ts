@@ -208,10 +208,15 @@ export class Journal {
   }
 
   /** Removes a range of obsolete keys, and compacts the files so that their values leave the disk too. */
-  async erase({ gt, lt }: KeyRange): Promise<void> {
-    if ((await this.#db.keys({ gt, lt, limit: 1 }).all()).length === 0) return
-    await this.#db.clear({ gt, lt })
-    await this.#db.compactRange(gt, lt)
+  async erase(range: KeyRange): Promise<void> {
+    let isChanged = false
+    // LevelDB's `clear` does not sync, and `StrictFolder` takes a lost write for damage.
+    for await (const keys of this.keys(range)) {
+      await this.write(keys.map((key): Change => [key, undefined]))
+      isChanged = true
+    }
+    const { gt, lt } = this.#stored(range)
+    if (isChanged) await this.#db.compactRange(gt, lt)
   }
 
   async close(): Promise<void> {
