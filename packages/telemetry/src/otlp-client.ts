@@ -16,8 +16,8 @@ const REASON_LENGTH_MAX = 200
 
 export type Outcome =
   | { readonly type: 'accepted' }
-  /** Some or all of the spans are lost. */
-  | { readonly type: 'refused'; readonly reason: string }
+  /** The spans are lost: `count` of them after a partial success, or else all. */
+  | { readonly type: 'refused'; readonly reason: string; readonly count?: number }
   | { readonly type: 'later'; readonly reason: string; readonly retryAfterMs?: number | undefined }
 
 export class OtlpClient {
@@ -75,6 +75,8 @@ export class OtlpClient {
         method: 'POST',
         headers: this.#headers,
         body: JSON.stringify(message),
+        // A redirect can turn the request into a GET of a login page, and takes the headers elsewhere.
+        redirect: 'manual',
         signal,
       })
     } catch (error) {
@@ -82,17 +84,21 @@ export class OtlpClient {
       return { type: 'later', reason }
     }
     const { ok, status, headers } = response
-    const { partialSuccess } = (await answerOf(response)) ?? {}
+    const answer = await answerOf(response)
     const reason = `HTTP status ${status}`
     if (RETRYABLE.has(status)) {
       return { type: 'later', reason, retryAfterMs: this.#delayOf(headers.get('retry-after')) }
     }
     if (!ok) return { type: 'refused', reason }
+    if (answer === undefined)
+      return { type: 'refused', reason: `${reason} without an answer of OTLP` }
+    const { partialSuccess } = answer
     const count = Number(partialSuccess?.rejectedSpans)
     if (!(count > 0)) return { type: 'accepted' }
     const why = typeof partialSuccess?.errorMessage === 'string' ? partialSuccess.errorMessage : ''
     return {
       type: 'refused',
+      count,
       reason: `${count} spans are rejected: ${why.slice(0, REASON_LENGTH_MAX)}`,
     }
   }
@@ -123,15 +129,17 @@ interface Answer {
   readonly partialSuccess?: { readonly rejectedSpans?: unknown; readonly errorMessage?: unknown }
 }
 
-/** `undefined` for a body that is long, incomplete or no JSON. */
-async function answerOf({ body }: Response): Promise<Answer | undefined> {
+/** `undefined` for a body that is long, incomplete or no JSON object. An empty one counts, unless it is a web page. */
+async function answerOf({ body, headers }: Response): Promise<Answer | undefined> {
   try {
     let bytes = Buffer.alloc(0)
     for await (const piece of body ?? []) {
       bytes = Buffer.concat([bytes, piece])
       if (bytes.length > ANSWER_BYTES_MAX) return undefined
     }
-    return JSON.parse(bytes.toString())
+    if (bytes.length === 0) return /html/i.test(headers.get('content-type') ?? '') ? undefined : {}
+    const value: unknown = JSON.parse(bytes.toString())
+    return typeof value === 'object' && value !== null && !Array.isArray(value) ? value : undefined
   } catch {
     return undefined
   }

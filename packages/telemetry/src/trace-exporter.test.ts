@@ -5,6 +5,7 @@ import { text } from 'node:stream/consumers'
 import { type Logger, systemRandom } from '@bcos-ts/common'
 import { until } from '@bcos-ts/common/internal/testing'
 import { afterAll, afterEach, beforeAll, expect, it, vi } from 'vitest'
+import { PrometheusMetrics } from './metrics/prometheus.ts'
 import { TraceExporter, type TraceExporterInit } from './trace-exporter.ts'
 import type { TimedBlock, TransactionTimes } from './transaction-times.ts'
 
@@ -23,6 +24,9 @@ const status =
   (code: number, headers = {}, body = '{}') =>
   (response: ServerResponse) =>
     void response.writeHead(code, headers).end(body)
+
+const spansIn = (request: number): number =>
+  JSON.parse(requests[request]!.body).resourceSpans[0].scopeSpans[0].spans.length
 
 beforeAll(async () => {
   await once(collector.listen(0, '127.0.0.1'), 'listening')
@@ -44,9 +48,10 @@ function started(init: Partial<TraceExporterInit> = {}) {
     timer = { delayMs, run }
     return () => (timer = undefined)
   }
+  const metrics = new PrometheusMetrics()
   const exporter = new TraceExporter(
     { endpoint: `http://${host}`, share: 1, node: { name: 'node0', id: '00' }, ...init },
-    { timers: { after }, random: systemRandom, logger, clock: { nowMs: () => 0 } },
+    { timers: { after }, random: systemRandom, logger, metrics, clock: { nowMs: () => 0 } },
   )
   let commit: (block: TimedBlock) => void
   const onCommit = (listener: typeof commit) => void (commit = listener)
@@ -55,9 +60,14 @@ function started(init: Partial<TraceExporterInit> = {}) {
   return {
     lines,
     exporter,
-    /** Commits a transaction and lets the exporter send. Returns its next pause. */
-    async send(byte: string): Promise<number> {
-      const block = { transactions: [{ hashText: byte.repeat(32) }], receipts: [] }
+    lost: async () =>
+      Number(/^bcos_lost_spans_total (\d+)/m.exec(await metrics.collect([]).metrics())?.[1]),
+    /** Commits transactions and lets the exporter send. Returns its next pause. */
+    async send(byte: string, length = 1): Promise<number> {
+      const block = {
+        transactions: Array.from({ length }, () => ({ hashText: byte.repeat(32) })),
+        receipts: [],
+      }
       const timesOf = () => ({ receivedMs: 1, committedMs: 2 })
       commit({ committed: { block }, timesOf } as unknown as TimedBlock)
       const { run } = timer!
@@ -84,9 +94,13 @@ it.each([
   ['HTTP status 401', status(401)],
   ['HTTP status 413', status(413)],
   ['HTTP status 500', status(500)],
+  ['HTTP status 302', status(302, { location: '/login' })],
+  ['HTTP status 307', status(307, { location: '/login' })],
+  ['HTTP status 200 without an answer of OTLP', status(200, {}, '<h1>Sign in</h1>')],
+  ['HTTP status 200 without an answer of OTLP', status(200, { 'content-type': 'text/html' }, '')],
   [
-    '2 spans are rejected: old',
-    status(200, {}, '{"partialSuccess":{"rejectedSpans":"2","errorMessage":"old"}}'),
+    '99 spans are rejected: old',
+    status(200, {}, '{"partialSuccess":{"rejectedSpans":"99","errorMessage":"old"}}'),
   ],
 ])('does not repeat spans after %s, and sends later ones', async (reason, answer) => {
   answers = [answer]
@@ -95,6 +109,29 @@ it.each([
   await traces.send('bb')
   expect(requests.map(({ body }) => body.includes('aa'.repeat(16)))).toEqual([true, false])
   expect(traces.lines).toEqual([expect.stringContaining(reason), expect.stringContaining('again')])
+  expect(await traces.lost()).toBe(spansIn(0))
+})
+
+it.each([
+  [3, '{"partialSuccess":{"rejectedSpans":"3"}}'],
+  [0, '{"partialSuccess":{"errorMessage":"only a warning"}}'],
+  [0, ''],
+])('counts %i lost spans after the answer "%s"', async (lost, body) => {
+  answers = [status(200, {}, body)]
+  const traces = started()
+  await traces.send('aa', 5)
+  expect(await traces.lost()).toBe(lost)
+})
+
+it('counts the spans that find no room, and those that still wait at its stop', async () => {
+  answers = [status(503), status(503)]
+  const traces = started()
+  await traces.send('aa')
+  expect(await traces.lost()).toBe(0)
+  await traces.send('bb', 9000)
+  expect(await traces.lost()).toBeGreaterThan(0)
+  await traces.exporter.stop()
+  expect(await traces.lost()).toBe(9001 * spansIn(0))
 })
 
 it('repeats spans with growing pauses, or after the time that the collector names', async () => {

@@ -60,6 +60,7 @@ export class TraceExporter implements Startable {
   readonly #resource: readonly Attribute[]
   readonly #client: OtlpClient
   readonly #countFailure: Recorder
+  readonly #countLost: Recorder
   #waiting: Span[] = []
   #sending: Promise<void> | undefined
   #last: Outcome = { type: 'accepted' }
@@ -93,6 +94,8 @@ export class TraceExporter implements Startable {
       type: 'counter',
     })
     this.#countFailure(0)
+    this.#countLost = recorderOf(metrics, { name: 'bcos_lost_spans_total', type: 'counter' })
+    this.#countLost(0)
     this.#resource = [
       text('service.name', 'bcos-ts'),
       text('service.instance.id', init.node.id),
@@ -115,23 +118,27 @@ export class TraceExporter implements Startable {
     this.#cancelTimer()
     await this.#sending
     if (this.#last.type !== 'later') await this.#sendAll()
+    const spans = this.#waiting.splice(0).length
+    if (spans === 0) return
+    this.#countLost(spans)
+    this.#log.warn('Traces are dropped, because the node stops', { spans })
   }
 
   #add(groupId: number, { committed, timesOf }: TimedBlock): void {
     const { transactions, receipts } = committed.block
     for (const [index, { hashText: hash }] of transactions.entries()) {
       if (!this.#isSelected(hash)) continue
-      if (this.#waiting.length >= WAITING_MAX) {
-        if (!this.#isDropping) this.#log.warn('Traces are dropped, because too many wait')
-        this.#isDropping = true
-        return
-      }
       const times = timesOf(hash)
       if (times === undefined) continue
       const status = receipts[index]?.status ?? 0
-      this.#waiting.push(
-        ...spansOf({ hash, groupId, status, times }, this.#init.node.name, this.#random),
-      )
+      const spans = spansOf({ hash, groupId, status, times }, this.#init.node.name, this.#random)
+      if (this.#waiting.length < WAITING_MAX) {
+        this.#waiting.push(...spans)
+        continue
+      }
+      if (!this.#isDropping) this.#log.warn('Traces are dropped, because too many wait')
+      this.#isDropping = true
+      this.#countLost(spans.length)
     }
   }
 
@@ -156,6 +163,8 @@ export class TraceExporter implements Startable {
       if (outcome.type !== 'accepted') this.#countFailure(1)
       this.#note(outcome)
       if (outcome.type === 'later') return this.#pause(outcome.retryAfterMs)
+      if (outcome.type === 'refused')
+        this.#countLost(Math.min(outcome.count ?? spans.length, spans.length))
       this.#backoff.reset()
       this.#waiting = this.#waiting.slice(spans.length)
     }

@@ -44,6 +44,10 @@ export const FAMILIES: Readonly<Record<string, Family>> = {
     type: 'counter',
     help: 'Failed requests to the collector of traces.',
   },
+  bcos_lost_spans_total: {
+    type: 'counter',
+    help: 'Spans of traces that no collector has accepted.',
+  },
   bcos_key_manager_failures_total: { type: 'counter', help: 'Failed requests to the key manager.' },
   bcos_disk_free_bytes: { type: 'gauge', help: 'Free space on the disk of a folder.' },
   bcos_disk_size_bytes: { type: 'gauge', help: 'Size of the disk of a folder.' },
