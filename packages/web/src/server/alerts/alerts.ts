@@ -16,17 +16,27 @@ import { UsageError } from '@bcos-ts/shell/internal'
 import { replacePrivateFile } from '../private-files.ts'
 import { type Alert, type AlertSettings, readAlerts } from './alert-file.ts'
 import { type BusinessKind, readBusiness } from './business.ts'
-import { chatBatch, ChatRateLimit } from './chat.ts'
+import { ChatRateLimit } from './chat.ts'
 import { firstEventPosition, readEvents } from './events.ts'
+import { Outbox } from './outbox.ts'
 import { busyRobotText, testText, troubleText } from './texts.ts'
 import { type Trouble, type Troubles, Watcher, type WatcherInit } from './watcher.ts'
-import { deliver, type Message, type News, type Receiver } from './webhook.ts'
+import {
+  deliver,
+  type Delivery,
+  type Failure,
+  type Message,
+  type News,
+  type Receiver,
+} from './webhook.ts'
 
 const ALERTS_MAX = 50
 /** From this number of waiting messages on, further ones stay in the index or the service until there is room. */
 const READ_AHEAD = 100
 /** From this number on, changes of states are not noted until there is room. */
 const WAITING_MAX = 20_000
+/** Nothing more is read while so many messages are refused, so that states still have room. */
+const SET_ASIDE_MAX = 10_000
 /** How often the service is asked for messages, and how often the file is written at most for them. */
 const TICK_MS = 500
 const PAUSED_LOOKS_MAX = 30
@@ -36,11 +46,16 @@ interface Progress {
   isBusy: boolean
   failures: number
   pausedTicks: number
+  readonly outbox: Outbox
+  /** How often the messages that are set aside were tried again, and the time until the next attempt. */
+  rounds: number
+  roundTicks: number
   /** Set by each look. Events, and all that goes to a chat robot, are read only then. */
   isDue: boolean
   /** Changes seen once. They count when the next look confirms them. */
   changes: ReadonlySet<string>
   deliveryProblem?: string | undefined
+  refusalProblem?: string | undefined
   eventProblem?: string | undefined
   businessProblem?: string | undefined
 }
@@ -88,7 +103,7 @@ export class Alerts {
     this.#init = init
     this.#watcher = new Watcher(init)
     this.#rateLimit = new ChatRateLimit(init.clock)
-    for (const alert of alerts) this.#alerts.set(alert, newProgress())
+    for (const alert of alerts) this.#alerts.set(alert, newProgress(alert))
   }
 
   /** Throws `CLI_FILE_UNREADABLE`. */
@@ -127,6 +142,7 @@ export class Alerts {
         waiting: waiting.length,
         problem:
           progress.deliveryProblem ??
+          progress.refusalProblem ??
           progress.businessProblem ??
           progress.eventProblem ??
           this.#saveProblem,
@@ -162,7 +178,7 @@ export class Alerts {
         'an alert has this name already, with other choices; change its receiver, or choose another name',
       )
     const alert = { ...settings, ...first, ...start?.position, open: [], waiting: [] }
-    this.#alerts.set(alert, newProgress())
+    this.#alerts.set(alert, newProgress(alert))
     await this.#saveOrUndo(() => this.#alerts.delete(alert))
   }
 
@@ -177,42 +193,41 @@ export class Alerts {
       authorization: next.authorization ?? (isSameServer ? authorization : undefined),
     })
     await this.#saveOrUndo(() => Object.assign(alert, { url, secret, authorization }))
-    Object.assign(this.#alerts.get(alert) ?? {}, { failures: 0, pausedTicks: 0 })
+    Object.assign(this.#alerts.get(alert) ?? {}, {
+      failures: 0,
+      pausedTicks: 0,
+      rounds: 0,
+      roundTicks: 0,
+    })
   }
 
   async remove(name: string): Promise<void> {
     const alert = this.#named(name)
     this.#alerts.delete(alert)
-    await this.#saveOrUndo(() => this.#alerts.set(alert, newProgress()))
+    await this.#saveOrUndo(() => this.#alerts.set(alert, newProgress(alert)))
   }
 
   /** Why a test message did not arrive; `undefined` when it did. */
-  test(name: string): Promise<string | undefined> {
+  async test(name: string): Promise<string | undefined> {
     const alert = this.#named(name)
     const text = testText(alert.language)
     const message = this.#message(alert, { kind: 'test', state: 'once', text, details: {} })
-    const request = this.#nextRequest(alert, [message])
-    if (request === undefined) return Promise.resolve(busyRobotText(alert.language))
-    return this.#deliver(alert, request.content)
+    const delivery = this.#next(alert, new Outbox({ ...alert, waiting: [message] }))
+    if (delivery === undefined) return busyRobotText(alert.language)
+    return (await this.#deliver(alert, delivery))?.problem
   }
 
-  async #deliver(alert: Alert, content: Message | string): Promise<string | undefined> {
-    const problem = await deliver(alert, content, this.#stopped.signal)
-    if (problem !== undefined) this.#failures += 1
-    return problem
+  async #deliver(alert: Alert, { content }: Delivery): Promise<Failure | undefined> {
+    const failure = await deliver(alert, content, this.#stopped.signal)
+    if (failure !== undefined) this.#failures += 1
+    return failure
   }
 
-  /** `undefined` when nothing waits, or a robot has had its requests for this minute. */
-  #nextRequest(
-    { url, format, language }: Alert,
-    waiting: readonly Message[],
-  ): { readonly messages: readonly Message[]; readonly content: Message | string } | undefined {
-    const [first] = waiting
-    if (first === undefined) return undefined
-    if (format === 'json') return { messages: [first], content: first }
-    if (!this.#rateLimit.take(url, waiting)) return undefined
-    const { messages, text } = chatBatch(waiting, language)
-    return { messages, content: text }
+  /** `undefined` when nothing is due, or a robot has had its requests for this minute. */
+  #next({ url, format }: Alert, outbox: Outbox): Delivery | undefined {
+    const delivery = outbox.next()
+    if (delivery === undefined || format === 'json') return delivery
+    return this.#rateLimit.take(url, delivery.messages) ? delivery : undefined
   }
 
   #named(name: string): Alert {
@@ -247,6 +262,7 @@ export class Alerts {
     if (this.#saves === 0) void this.#saveChanges()
     for (const [alert, progress] of this.#alerts) {
       progress.pausedTicks = Math.max(progress.pausedTicks - 1, 0)
+      progress.roundTicks = Math.max(progress.roundTicks - 1, 0)
       // A slow receiver does not delay the others.
       if (!progress.isBusy) void this.#work(alert, progress)
     }
@@ -274,11 +290,15 @@ export class Alerts {
   }
 
   async #work(alert: Alert, progress: Progress): Promise<void> {
+    const { outbox } = progress
     progress.isBusy = true
+    if (progress.roundTicks === 0) outbox.takeBack()
     for (let hasMore = true; hasMore && this.#runs(alert);) {
-      hasMore = alert.waiting.length >= READ_AHEAD || (await this.#read(alert, progress))
+      hasMore =
+        outbox.setAsideCount < SET_ASIDE_MAX &&
+        (outbox.dueCount >= READ_AHEAD || (await this.#read(alert, progress)))
       if (progress.pausedTicks === 0) await this.#send(alert, progress)
-      hasMore &&= alert.waiting.length === 0
+      hasMore &&= outbox.dueCount === 0
     }
     progress.isBusy = false
   }
@@ -296,24 +316,38 @@ export class Alerts {
     return hasEvents || hasBusiness
   }
 
-  /** A request that fails holds back the later ones. */
+  /** An outage holds back the later requests. A refusal does not. */
   async #send(alert: Alert, progress: Progress): Promise<void> {
+    const { outbox } = progress
     while (this.#runs(alert)) {
-      const request = this.#nextRequest(alert, alert.waiting)
-      if (request === undefined) return
-      progress.deliveryProblem = await this.#deliver(alert, request.content)
-      if (progress.deliveryProblem !== undefined) {
+      const delivery = this.#next(alert, outbox)
+      if (delivery === undefined) break
+      const failure = await this.#deliver(alert, delivery)
+      if (failure?.isRefusal === false) {
+        progress.deliveryProblem = failure.problem
         progress.pausedTicks = Math.min(2 ** progress.failures++, this.#pausedTicksMax)
         return
       }
+      progress.deliveryProblem = undefined
       progress.failures = 0
-      this.#isChanged = true
-      if (alert.format === 'json') alert.waiting.shift()
-      else {
-        const sent = new Set(request.messages)
-        alert.waiting = alert.waiting.filter((one) => !sent.has(one))
+      if (failure === undefined) {
+        outbox.accepted(delivery)
+        this.#isChanged = true
+      } else {
+        outbox.refused(delivery)
+        progress.refusalProblem = failure.problem
+        this.#planRound(alert, progress)
       }
     }
+    if (alert.waiting.length === 0)
+      Object.assign(progress, { refusalProblem: undefined, rounds: 0, roundTicks: 0 })
+  }
+
+  /** A robot takes few requests a minute, and new messages need them. */
+  #planRound({ format }: Alert, progress: Progress): void {
+    if (progress.roundTicks > 0 || progress.outbox.setAsideCount === 0) return
+    const ticks = format === 'json' ? 2 ** progress.rounds++ : Infinity
+    progress.roundTicks = Math.min(ticks, this.#pausedTicksMax)
   }
 
   async #noteEvents(alert: Alert, progress: Progress): Promise<boolean> {
@@ -391,7 +425,10 @@ export class Alerts {
   }
 }
 
-const newProgress = (): Progress => ({
+const newProgress = (alert: Alert): Progress => ({
+  outbox: new Outbox(alert),
+  rounds: 0,
+  roundTicks: 0,
   isBusy: false,
   failures: 0,
   pausedTicks: 0,

@@ -2,9 +2,10 @@
  * What a chat robot gets, and how often.
  * @module
  */
+import { createHash } from 'node:crypto'
 import { type Clock, recordOf, utf8 } from '@bcos-ts/common/internal'
-import { type Language, moreBusinessText, moreEventsText } from './texts.ts'
-import type { Message } from './webhook.ts'
+import { type Language, moreBusinessText, moreEventsText, refusedText } from './texts.ts'
+import type { Delivery, Message } from './webhook.ts'
 
 const LINE_CHARACTERS_MAX = 500
 /** WeCom takes 2,048 bytes. The rest is for the lines that count further messages. */
@@ -15,36 +16,57 @@ const PER_MINUTE = 18
 /** Events and the messages of the service leave the rest to states. */
 const EVENTS_PER_MINUTE = 10
 
-/** The next request to a robot, with the messages that it settles. */
-export interface ChatBatch {
-  readonly messages: readonly Message[]
-  readonly text: string
-}
-
 /** A test and a gap count as states. */
-const isState = ({ kind, state }: Message): boolean =>
+export const isState = ({ kind, state }: Message): boolean =>
   state !== 'once' || kind === 'test' || kind === 'gap'
 
 /** Joins the waiting states that fit. Without states, it joins all other messages, and counts those that do not fit. */
-export function chatBatch(waiting: readonly Message[], language: Language): ChatBatch {
+export function chatBatch(waiting: readonly Message[], language: Language): Delivery {
   const states = waiting.filter(isState)
-  const lines: string[] = []
+  const shown: Message[] = []
   let bytes = 0
   for (const message of states.length > 0 ? states : waiting) {
-    const line = lineOf(message)
-    bytes += utf8(line).length + 1
-    if (bytes > JOINED_BYTES_MAX && lines.length > 0) break
-    lines.push(line)
+    bytes += utf8(lineOf(message)).length + 1
+    if (bytes > JOINED_BYTES_MAX && shown.length > 0) break
+    shown.push(message)
   }
-  if (states.length > 0) return { messages: states.slice(0, lines.length), text: lines.join('\n') }
-  const rest = waiting.slice(lines.length)
-  const blocks = rest
-    .filter(({ kind }) => kind === 'event')
-    .map(({ details }) => Number(recordOf(details)['blockNumber']))
-  if (blocks.length > 0) lines.push(moreEventsText(language, blocks))
-  if (rest.length > blocks.length)
-    lines.push(moreBusinessText(language, rest.length - blocks.length))
-  return { messages: [...waiting], text: lines.join('\n') }
+  const rest = states.length > 0 ? [] : waiting.slice(shown.length)
+  const counts = countsOf(rest, language)
+  const parts = shown.map((one) => single(one, language))
+  // On their own, the counts need the keyword of the robot.
+  if (rest[0] !== undefined)
+    parts.push(deliveryOf(rest, [lineOf({ ...rest[0], text: counts.join(' ') })]))
+  if (parts[0] !== undefined && parts.length === 1) return parts[0]
+  return deliveryOf([...shown, ...rest], [...shown.map(lineOf), ...counts], parts)
+}
+
+/** Other members write parts of the text. If the robot refuses it, a line without their words follows. */
+function single(message: Message, language: Language): Delivery {
+  const block = message.kind === 'event' ? blockOf(message) : undefined
+  const neutral = lineOf({ ...message, text: refusedText(language, message.time, block) })
+  return deliveryOf([message], [lineOf(message)], [deliveryOf([message], [neutral])])
+}
+
+function countsOf(messages: readonly Message[], language: Language): string[] {
+  const blocks = messages.filter(({ kind }) => kind === 'event').map(blockOf)
+  const others = messages.length - blocks.length
+  return [
+    ...(blocks.length > 0 ? [moreEventsText(language, blocks)] : []),
+    ...(others > 0 ? [moreBusinessText(language, others)] : []),
+  ]
+}
+
+const blockOf = ({ details }: Message): number => Number(recordOf(details)['blockNumber'])
+
+/** The same messages with the same text get the same id, also after a restart. */
+function deliveryOf(
+  messages: readonly Message[],
+  lines: readonly string[],
+  instead: readonly Delivery[] = [],
+): Delivery {
+  const text = lines.join('\n')
+  const hash = createHash('sha256').update(JSON.stringify([text, messages.map(({ id }) => id)]))
+  return { messages, content: { id: hash.digest('hex').slice(0, 32), text }, instead }
 }
 
 /** Chats read `<…>` and `@` as markup and mentions, and a line break could fake another message. */

@@ -86,6 +86,23 @@ export function moreBusinessText(language: Language, count: number): string {
   ])
 }
 
+/** `block` is that of an event. */
+export function refusedText(language: Language, time: string, block: number | undefined): string {
+  const when = `${time.slice(0, 16).replace('T', ' ')} UTC`
+  return pick(
+    language,
+    block === undefined
+      ? [
+          `The chat has refused the text of a message of ${when}. Look at the web console.`,
+          `群聊拒收了 ${when} 的一条消息的内容，请查看网页控制台。`,
+        ]
+      : [
+          `The chat has refused the text of an event in block ${block}. The page Audit lists it.`,
+          `群聊拒收了区块 ${block} 中一个事件的内容，详见“审计”页面。`,
+        ],
+  )
+}
+
 export function busyRobotText(language: Language): string {
   return pick(language, [
     'the robot takes no more messages now; try again in a minute',

@@ -18,6 +18,12 @@ it('gives up on a silent or slow receiver after 10 s, and delivers when it is ba
   await once(server.listen(0, '127.0.0.1'), 'listening')
   const url = `http://127.0.0.1:${(server.address() as AddressInfo).port}`
   const send = () =>
-    deliver({ url, format: 'wecom', secret: '' }, 'text', new AbortController().signal, timers)
-  expect([await send(), await send(), await send()]).toEqual(['ETIMEDOUT', 'ETIMEDOUT', undefined])
+    deliver(
+      { url, format: 'wecom', secret: '' },
+      { id: '1', text: 'text' },
+      new AbortController().signal,
+      timers,
+    )
+  const late = { problem: 'ETIMEDOUT', isRefusal: false }
+  expect([await send(), await send(), await send()]).toEqual([late, late, undefined])
 })

@@ -15,6 +15,19 @@ export const DETAILS_LENGTH_MAX = 16_384
 
 export const FORMATS = ['json', 'dingtalk', 'wecom', 'feishu'] as const
 
+/** Statuses that can be about one message. A firewall answers 403 to a text that it dislikes. */
+const REFUSING_STATUSES: ReadonlySet<number> = new Set([400, 403, 406, 409, 413, 415, 422, 451])
+
+/**
+ * Codes of a robot that takes no text at all: it is busy, over its limit, switched off or unknown. Each other code can
+ * be about the text, as DingTalk's 430101 to 430104 are. The services do not list all of those.
+ */
+const OUTAGE_CODES: Readonly<Record<Exclude<Webhook['format'], 'json'>, readonly number[]>> = {
+  dingtalk: [-1, 400_013, 400_101, 400_102, 400_106, 410_100],
+  wecom: [-1, 45_009, 45_033, 93_000],
+  feishu: [11_232, 19_001, 19_021, 19_022],
+}
+
 export interface Webhook {
   readonly url: string
   readonly format: (typeof FORMATS)[number]
@@ -43,14 +56,29 @@ export interface Message {
 /** A message before it belongs to an alert. Without an id, it gets a random one. */
 export type News = Omit<Message, 'id' | 'alert' | 'time'> & { readonly id?: string }
 
-/** Why the receiver has not taken the message; `undefined` when it has. A chat robot gets a text. */
+/** One request, with the messages that it settles. */
+export interface Delivery {
+  readonly messages: readonly Message[]
+  /** A whole message for the format JSON. A chat robot gets only the text. */
+  readonly content: Pick<Message, 'id' | 'text'>
+  /** The requests that settle the same messages if this one is refused. */
+  readonly instead: readonly Delivery[]
+}
+
+export interface Failure {
+  readonly problem: string
+  /** The receiver works, and may take another content. */
+  readonly isRefusal: boolean
+}
+
+/** Why the receiver has not taken the content; `undefined` when it has. */
 export async function deliver(
   { url, format, secret, authorization }: Webhook,
-  content: Message | string,
+  content: Delivery['content'],
   stop: AbortSignal,
   timers: Timers = systemTimers,
-): Promise<string | undefined> {
-  const body = JSON.stringify(typeof content === 'string' ? chatBody(format, content) : content)
+): Promise<Failure | undefined> {
+  const body = JSON.stringify(format === 'json' ? content : chatBody(format, content))
   const signature = `sha256=${createHmac('sha256', secret).update(body).digest('hex')}`
   const attempt = new AbortController()
   const abort = (): void => attempt.abort()
@@ -68,15 +96,19 @@ export async function deliver(
       redirect: 'manual',
       signal: attempt.signal,
     })
-    if (!answer.ok) return `HTTP ${answer.status}`
+    if (!answer.ok)
+      return { problem: `HTTP ${answer.status}`, isRefusal: REFUSING_STATUSES.has(answer.status) }
     if (format === 'json') return undefined
     // Chat services refuse with status 200.
     const { errcode, code = errcode } = membersOf(await startOf(answer))
-    return code === 0 ? undefined : `code ${Number(code)}`
+    if (code === 0) return undefined
+    const isRefusal = typeof code === 'number' && !OUTAGE_CODES[format].includes(code)
+    return { problem: `code ${Number(code)}`, isRefusal }
   } catch (error) {
-    return attempt.signal.aborted
+    const problem = attempt.signal.aborted
       ? 'ETIMEDOUT'
       : (systemCodeOf(recordOf(error)['cause']) ?? 'no connection')
+    return { problem, isRefusal: false }
   } finally {
     cancel()
     stop.removeEventListener('abort', abort)
@@ -93,8 +125,8 @@ async function startOf({ body }: Response): Promise<string> {
   return text
 }
 
-function chatBody(format: Webhook['format'], text: string): object {
-  return format === 'feishu'
-    ? { msg_type: 'text', content: { text } }
-    : { msgtype: 'text', text: { content: text } }
+function chatBody(format: Webhook['format'], { id, text }: Delivery['content']): object {
+  if (format === 'feishu') return { msg_type: 'text', content: { text } }
+  // DingTalk shows a repeated `msgUuid` only once.
+  return { msgtype: 'text', text: { content: text }, ...(format === 'dingtalk' && { msgUuid: id }) }
 }
