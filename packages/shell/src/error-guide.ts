@@ -47,6 +47,14 @@ const GUIDE = {
     remedy:
       'Stop the program that uses the port, or choose another folder with `--output`. A new chain uses free ports.',
   },
+  CLI_NODE_ENDED: {
+    cause:
+      'A node that the command has started has ended, for example because another program has taken its port.',
+    evidence:
+      '`bcos-ts demo` ends with exit code 1, and repeats the last error of that node from its `nohup.out`.',
+    remedy:
+      'Remove the cause of that error, and run the command again. A new chain in another `--output` uses free ports.',
+  },
   CLI_NODE_NOT_ADDED: {
     cause:
       'The files of the new node were created, but the node does not start, cannot connect to the chain, or was refused by a group.',

@@ -62,6 +62,20 @@ export class PortInUseError extends CliError<
   }
 }
 
+/** The process of a node of a local chain has ended by itself. `reason` is its last error. */
+export class NodeEndedError extends CliError<
+  'CLI_NODE_ENDED',
+  { readonly name: string; readonly output: string }
+> {
+  constructor(name: string, output: string, reason: string | undefined) {
+    super(
+      'CLI_NODE_ENDED',
+      `${name} has ended${reason === undefined ? '' : `: ${reason}`}; see ${output}`,
+      { details: { name, output } },
+    )
+  }
+}
+
 /** The node's files exist. The failed step can be done manually. */
 export class NodeNotAddedError extends CliError<'CLI_NODE_NOT_ADDED', { readonly reason: string }> {
   constructor(reason: string, cause?: unknown) {

@@ -56,6 +56,7 @@ export {
   EXIT_FAILURE,
   EXIT_OK,
   EXIT_USAGE,
+  NodeEndedError,
   NodeNotAddedError,
   OutputExistsError,
   PortInUseError,

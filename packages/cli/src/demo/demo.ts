@@ -157,6 +157,7 @@ class Demo {
     this.#say(`the others went from block ${before} to block ${after} without it`)
     victim.start()
     await until(`${victim.name} catches up`, CATCH_UP_TIMEOUT_MS, async () => {
+      victim.assertRunning()
       return ((await victim.height()) ?? -1) >= after
     })
     const [count] = await new Contract(contract.address, {

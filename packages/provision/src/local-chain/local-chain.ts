@@ -6,7 +6,7 @@ import { type CryptoSuite, guomiSuite, standardSuite } from '@bcos-ts/crypto'
 import { privateKeyFromPem } from '@bcos-ts/crypto/key-file'
 import { type IniFile, parseIni } from '@bcos-ts/protocol/internal/ini'
 import { type Account, accountOf } from '@bcos-ts/sdk'
-import { PortInUseError } from '@bcos-ts/shell/internal'
+import { PortInUseError, ProbeFailedError } from '@bcos-ts/shell/internal'
 import { buildChain } from '../build-chain/build-chain.ts'
 import { parseHostList, type Ports } from '../build-chain/host-list.ts'
 import type { ChainOptions } from '../build-chain/options.ts'
@@ -173,5 +173,7 @@ export async function freePorts({
     if (!free.every(Boolean)) continue
     if (reservation === undefined || (await reserve(HOST, wanted, reservation))) return ports
   }
-  throw new Error(`no free ports near ${Object.values(DEFAULT_PORTS).join(', ')}`)
+  throw new ProbeFailedError(
+    `no free ports near ${Object.values(DEFAULT_PORTS).join(', ')}; stop the programs that use them`,
+  )
 }

@@ -1,9 +1,10 @@
 import { type ChildProcess, spawn } from 'node:child_process'
-import { closeSync, openSync } from 'node:fs'
+import { closeSync, fstatSync, openSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { stripVTControlCharacters } from 'node:util'
 import { until as poll } from '@bcos-ts/common/internal'
 import { Client } from '@bcos-ts/sdk'
-import { nodeTransport } from '@bcos-ts/shell/internal'
+import { NodeEndedError, nodeTransport, ProbeFailedError } from '@bcos-ts/shell/internal'
 import { nodeEnvironment } from '../process-options.ts'
 
 const START_TIMEOUT_MS = 60_000
@@ -37,6 +38,8 @@ export class NodeProcess {
   readonly client: Client
   readonly #init: NodeProcessInit
   #process: ChildProcess | undefined
+  /** Where the output of the latest start begins. */
+  #outputStart = 0
 
   constructor(init: NodeProcessInit) {
     this.name = init.name
@@ -60,8 +63,20 @@ export class NodeProcess {
     return this.#process?.pid
   }
 
+  /** Throws `CLI_NODE_ENDED` with the last error that the node has printed since its start. */
+  assertRunning(): void {
+    if (this.isRunning) return
+    const file = join(this.folder, 'nohup.out')
+    const said = this.#process && readFileSync(file).subarray(this.#outputStart).toString()
+    const errors = [
+      ...stripVTControlCharacters(said ?? '').matchAll(/^(?:internal )?error: (.*)$/gm),
+    ]
+    throw new NodeEndedError(this.name, file, errors.at(-1)?.[1])
+  }
+
   start(variables: NodeJS.ProcessEnv = {}): void {
     const output = openSync(join(this.folder, 'nohup.out'), 'a')
+    this.#outputStart = fstatSync(output).size
     const { command, runtime = process.execPath, flags = [], program } = this.#init
     // Apply the Node.js memory settings only to bcos-ts, not to another node program.
     const { file, args, env } =
@@ -131,28 +146,27 @@ export async function startNodes(nodes: readonly NodeProcess[]): Promise<void> {
 }
 
 /**
- * Waits until every node is connected to all others. Throws at once, naming the output file, if a node's process has
+ * Waits until every node is connected to all others. Throws `CLI_NODE_ENDED` at once if a node's process has
  * ended.
  */
 export async function allConnected(
-  nodes: readonly Pick<NodeProcess, 'name' | 'folder' | 'isRunning' | 'peerCount'>[],
+  nodes: readonly Pick<NodeProcess, 'assertRunning' | 'peerCount'>[],
 ): Promise<void> {
   await until('the nodes answer and see each other', START_TIMEOUT_MS, async () => {
-    const dead = nodes.find((node) => !node.isRunning)
-    if (dead !== undefined) throw new Error(`${dead.name} ended; ${dead.folder}/nohup.out says why`)
+    for (const node of nodes) node.assertRunning()
     // Count network peers, not group members, so that nodes without a group are included.
     const counts = await Promise.all(nodes.map((node) => node.peerCount()))
     return counts.every((count) => count === nodes.length - 1)
   })
 }
 
-/** Polls `holds` until it is true. After `timeoutMs`, throws an error that contains the description `what`. */
+/** Polls `holds` until it is true. After `timeoutMs`, throws `CLI_PROBE_FAILED` with the description `what`. */
 export async function until(
   what: string,
   timeoutMs: number,
   holds: () => Promise<boolean> | boolean,
 ): Promise<void> {
-  const error = () => new Error(`${what}: not within ${Math.round(timeoutMs / 1000)} s`)
+  const error = () => new ProbeFailedError(`${what}: not within ${Math.round(timeoutMs / 1000)} s`)
   await poll(
     { periodMs: POLL_MS, limit: { ms: timeoutMs, error } },
     async () => (await holds()) || false,
