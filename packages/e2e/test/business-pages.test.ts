@@ -18,6 +18,7 @@ import {
   confirmInvoices,
   payInParts,
   paySoldInvoice,
+  payTooMuch,
   prepay,
 } from './business-pages/invoices.ts'
 import {
@@ -360,7 +361,10 @@ describe.skipIf(reason !== undefined)(`business in a browser${note}`, () => {
         )
       const page = await logIn('bank', 'ops')
       await sees(panel(page, 'State of the backups'), backups)
-      await sees(panel(page, 'Needs a decision'), 'tx_count_limit')
+      await sees(
+        panel(page, 'Needs a decision'),
+        'the most transactions in a block ("tx_count_limit")',
+      )
       renameSync(backups, `${backups}-away`)
       writeFileSync(backups, '')
       await press(page, 'Back up now')
@@ -425,6 +429,7 @@ describe.skipIf(reason !== undefined)(`business in a browser${note}`, () => {
 
     it('begins with the own open invoices', () => confirmInvoices(month))
     it('ends an invoice with an instalment and a smaller last amount', () => payInParts(month))
+    it('warns clerk and approver of a payment above the balance', () => payTooMuch(month))
     it('shows a prepayment at its invoice', () => prepay(month))
     it('pays a corrected list after one approval', () => payList(month))
     it('takes the columns of a file from menus', () => chooseColumns(month))

@@ -39,6 +39,7 @@ async function confirmDebt(month: Month, number: string): Promise<void> {
   await month.press(approver, APPROVE)
   await month.confirm(approver, DONE, APPROVE)
   await invoice.getByRole('button', { name: month.say(REPAY) }).waitFor()
+  expect(await invoice.getByRole('button', { name: month.say(['Buy', '购买']) }).count()).toBe(0)
 }
 
 /** The clerk offers the open amount, which the page has filled in, and the owner accepts it. */
@@ -51,6 +52,12 @@ async function payRest(month: Month, number: string, rest: string, owner: Page):
   await month.confirm(clerk)
   await month.press(owner, ['Accept the repayment', '接受还款'])
   await sees(dialog(owner), new RegExp(`^${rest}\\scny`))
+  await month.sees(dialog(owner), [
+    'You have received for this invoice: 2,000.00',
+    '这张发票已收到：2,000.00',
+  ])
+  await month.sees(dialog(owner), ['is paid in full', '即全额付清'])
+  await month.check(owner, 'web-received-parts')
   await month.confirm(owner)
   await month.invoice(clerk, number).waitFor({ state: 'detached' })
 }
@@ -164,4 +171,21 @@ export async function clearPrepayment(month: Month): Promise<void> {
   await month.press(month.invoice(approver, number), ['Clear', '核销'])
   await month.press(dialog(approver), CONFIRM)
   await prepayment.waitFor({ state: 'detached' })
+}
+
+export async function payTooMuch(month: Month): Promise<void> {
+  const { clerk, approver } = month.people
+  const warning = ['This is more than the balance of', '金额超过了账户余额'] as const
+  const decline = ['Decline', '拒绝'] as const
+  await enterPayment(month, '900,000,000', {})
+  await month.sees(dialog(clerk), warning)
+  await month.confirm(clerk, WAITS)
+  const waiting = month.panel(approver, ['Waiting for a second person', '等待复核'])
+  await month.sees(waiting, warning)
+  await month.check(approver, 'web-above-balance')
+  await month.press(waiting, decline)
+  await month.sees(dialog(approver), warning)
+  await month.press(dialog(approver), decline)
+  await waiting.waitFor({ state: 'detached' })
+  await month.press(dialog(approver), ['Close', '关闭'])
 }

@@ -140,6 +140,10 @@ export async function payList(month: Month): Promise<void> {
   await month.openLists()
   await month.choose('large.csv', 'x'.repeat(4 * 2 ** 20 + 1))
   await sees(clerk, /(?:more than|超过) 4 MiB/)
+  const longName = 'RiverMotorsInternationalTradingAndLogisticsCompany'
+  await month.choose('long.csv', month.csv(longName))
+  await sees(month.panel(clerk, ['Refused rows', '被拒绝的行']), longName)
+  await month.check(clerk, 'web-list-long-reason')
   await month.choose(month.fileName, month.csv('River Motors'))
   await month.sees(month.panel(clerk, ['Refused rows', '被拒绝的行']), [
     'Write “buyer” if you mean',

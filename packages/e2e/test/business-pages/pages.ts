@@ -9,6 +9,10 @@ import { barriersOf } from '../../../web/test/browser.ts'
 
 export const WIDE = { width: 1280, height: 824 }
 const PHONE = { width: 375, height: 740 }
+/** A table scrolls by itself, so a reason can leave the screen although the page fits. */
+const CUT_CAUSES = `[...document.querySelectorAll('.cause')]
+  .filter((one) => one.getBoundingClientRect().right > innerWidth)
+  .map((one) => one.textContent)`
 const pictures = process.env['BCOS_TS_SCREENSHOTS']
 
 export const panel = (page: Page, name: string): Locator =>
@@ -27,6 +31,7 @@ export async function check(page: Page, name: string): Promise<void> {
   await page.setViewportSize(PHONE)
   for (const [language, next] of Object.entries({ '': '中文', '-zh': 'English' })) {
     expect(await page.evaluate('document.documentElement.scrollWidth - innerWidth'), name).toBe(0)
+    expect(await page.evaluate(CUT_CAUSES), name).toEqual([])
     if (pictures !== undefined) {
       await page.setViewportSize(WIDE)
       await page.screenshot({ path: join(pictures, `${name}${language}.png`) })

@@ -76,6 +76,19 @@ export const Offer: z.ZodType<Api.Offer> = answerOf(
     amount: shownAmount.optional(),
     receivable: Receivable.optional(),
     isRepayment: flag('Whether it ends the receivable, and does not buy it.'),
+    receivedParts: z
+      .array(
+        answerOf('ReceivedPart', 'A payment whose reference names an invoice.', {
+          amount: shownAmount,
+          asset: z.string(),
+        }),
+      )
+      .readonly()
+      .describe('For the receiver of an open offer of a rest: what the debtor has paid it before.')
+      .optional(),
+    hasUnreadParts: flag(
+      'Whether receivedParts may lack payments, because they cannot be read now.',
+    ),
     delivery: z
       .string()
       .describe('The call for which it pays. Without receivable, only the console takes it.'),

@@ -195,6 +195,9 @@ export interface Offer extends Optional<{
   amount: string
   receivable: Receivable
   isRepayment: boolean
+  /** For the receiver of an open offer of a rest: the debtor's earlier payments that name the invoice. */
+  receivedParts: readonly Money[]
+  hasUnreadParts: boolean
   assetId: string
   issuer: Party
 }> {

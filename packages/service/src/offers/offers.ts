@@ -33,7 +33,7 @@ import { getReceivable, shownClaim } from '../invoices/lists.ts'
 import { checkOwner } from '../invoices/moving-owner.ts'
 import { prepareToOwn } from '../invoices/receivables.ts'
 import { owedTerms, owedText } from '../invoices/terms-text.ts'
-import { partsReceivedFor } from './received-parts.ts'
+import { partsReceivedFor, withReceivedParts } from './received-parts.ts'
 
 const MINUTES_DEFAULT = 60
 
@@ -89,7 +89,9 @@ export async function listOffers(scope: Scope): Promise<Page<Offer>> {
         ...(await receivedOffers(group, asset, address)),
       ])
         items.set(stored.offer.id, await shownOffer(scope, stored))
-  const shown = [...items.values()].filter((one) => one.from.isOwn || !isSettledByPayer(one))
+  const listed = [...items.values()].filter((one) => one.from.isOwn || !isSettledByPayer(one))
+  const known = new Map()
+  const shown = await Promise.all(listed.map((one) => withReceivedParts(scope, one, known)))
   return { items: shown, ...(gaps.length > 0 && { gaps, gapCauses }) }
 }
 
@@ -151,7 +153,13 @@ async function assertOwedInFull(
   if (paysInFull === true) return
   const { parts, unread } = await partsReceivedFor(scope, await getReceivable(scope, receivable))
   if (parts.length > 0)
-    refuse('partlyPaidSale', { receivable, parts: parts.slice(0, 5).join(', ') })
+    refuse('partlyPaidSale', {
+      receivable,
+      parts: parts
+        .slice(0, 5)
+        .map(({ amount, asset }) => moneyText(amount, asset))
+        .join(', '),
+    })
   if (unread.length > 0)
     refuse('unreadPayments', { receivable, transactions: unread.slice(0, 5).join(', ') })
 }

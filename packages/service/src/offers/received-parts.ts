@@ -6,9 +6,8 @@
 import type { IndexedTransfer } from '@bcos-ts/protocol/internal/ports'
 import { everyItem } from '@bcos-ts/sdk'
 import { foldedName } from '@bcos-ts/sdk/internal/audit'
-import type { Receivable } from '../api/types.ts'
+import type { Offer, Receivable } from '../api/types.ts'
 import type { Scope } from '../chain/action.ts'
-import { moneyText } from '../chain/amounts.ts'
 import { matcherOf } from '../chain/number-index.ts'
 import { memberOf } from '../chain/parties.ts'
 import { unlessOutage } from '../errors.ts'
@@ -84,7 +83,10 @@ export async function partsReceivedFor(
   scope: Scope,
   { debtor, invoiceNumber, amount: owed = '' }: Receivable,
   known: Map<string, Promise<Span[]>> = new Map(),
-): Promise<Record<'parts' | 'unread', readonly string[]>> {
+): Promise<{
+  readonly parts: NonNullable<Offer['receivedParts']>
+  readonly unread: readonly string[]
+}> {
   if (invoiceNumber === undefined || debtor.isOwn) return { parts: [], unread: [] }
   const matches = matcherOf(invoiceNumber, owed)
   const spans = await known.getOrInsertComputed(foldedName(memberOf(debtor)), (name) =>
@@ -92,8 +94,22 @@ export async function partsReceivedFor(
   )
   const parts = spans
     .flatMap(({ referenced }) => referenced.filter(([text, amount]) => matches({ text }, amount)))
-    .map(([, amount, asset]) => moneyText(amount, asset))
+    .map(([, amount, asset]) => ({ amount, asset }))
   return { parts, unread: spans.flatMap(({ unread }) => unread) }
+}
+
+/** Adds to an open offer of a rest what its receiver has got before. The offers of one request share `known`. */
+export async function withReceivedParts(
+  scope: Scope,
+  offer: Offer,
+  known: Map<string, Promise<Span[]>>,
+): Promise<Offer> {
+  const { state, isRepayment, to, receivable } = offer
+  if (state !== 'open' || !isRepayment || !to.isOwn || receivable?.invoiceNumber === undefined)
+    return offer
+  const found = await partsReceivedFor(scope, receivable, known).catch(unlessOutage)
+  const hasUnreadParts = found === undefined || found.unread.length > 0
+  return { ...offer, receivedParts: found?.parts ?? [], hasUnreadParts }
 }
 
 /** Returns the test of one listing. The debtor knows its own payments, and the owner those that it has received or cannot rule out. */

@@ -3,15 +3,11 @@
  * @module
  */
 import type { Inbox, InboxItem } from '@bcos-ts/alliance'
-import { sentenceOf } from '@bcos-ts/alliance/internal'
 import { useLanguage, useText } from '../state/language.ts'
-import { PHRASES_ZH } from '../texts/inbox.ts'
+import { inboxSentence } from './inbox-sentence.ts'
 
-/** A newer agent may use a phrase that this page cannot translate. The English sentence then shows everything. */
-export function Sentence({ item: { text, phrases } }: { readonly item: InboxItem }) {
-  const isChinese =
-    useLanguage() === 'zh' && phrases.every(({ name }) => Object.hasOwn(PHRASES_ZH, name))
-  return <span class="sentence">{isChinese ? sentenceOf(phrases, PHRASES_ZH) : text}</span>
+export function Sentence({ item }: { readonly item: InboxItem }) {
+  return <span class="sentence">{inboxSentence(item, useLanguage())}</span>
 }
 
 /** Says why the list may be incomplete. */

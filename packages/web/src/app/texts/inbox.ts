@@ -1,4 +1,5 @@
 import type { PhraseName } from '@bcos-ts/alliance/internal'
+import type { ExtensionName } from '@bcos-ts/protocol'
 
 /** Texts of the inbox. */
 export const INBOX_TEXTS = {
@@ -28,6 +29,42 @@ export const INBOX_TEXTS = {
   ],
   waitingDecisions: ['Needs a decision: {n}', '待办事项：{n} 项'],
 } as const
+
+type Pair = readonly [en: string, zh: string]
+
+/** What each extension brings. None has a comma, because they stand in lists. */
+export const EXTENSION_WORDS: Readonly<Record<ExtensionName, Pair>> = {
+  asset_creators: ['issuers can agree to new auditors', '发行方可同意更换审计方'],
+  closed_group: ['registered writers only', '仅限已登记账户写入'],
+  consent: ['consent to new root keys', '更换根密钥须经同意'],
+  direct_calls: ['direct calls from Ethereum tools', '以太坊工具直接调用'],
+  documents: ['private documents', '私密文档'],
+  ethereum: ['Ethereum transactions', '以太坊交易'],
+  hidden_settlement: ['delivery against payment', '交付与付款同时完成'],
+  hidden_transfers: ['hidden amounts', '隐匿金额'],
+  own_mandates: ['own choice of trustees', '自主选择受托人'],
+  ownership: ['accounts that belong to members', '账户归属于成员'],
+  safe_rules: ['protection against strangers', '防止外部账户越权'],
+  table_owners: ['tables with owners', '表归创建者所有'],
+  work_receipts: ['receipts for transactions with too much work', '工作量超限的交易也有回执'],
+}
+
+export const SETTING_WORDS: Readonly<Record<string, Pair>> = {
+  consensus_timeout: ['the seconds that sealers wait for a block', '共识超时秒数'],
+  rpbft_epoch_block_num: [
+    'the blocks between two rotations of sealers',
+    '共识节点轮换间隔的区块数',
+  ],
+  rpbft_epoch_sealer_num: ['the number of working sealers', '每轮参与共识的节点数'],
+  tx_count_limit: ['the most transactions in a block', '区块交易数上限'],
+  tx_gas_limit: ['the most gas of a transaction', '交易 gas 上限'],
+}
+
+/** These replace the phrases with days, if those are whole years. */
+export const YEAR_PHRASES: Readonly<Record<string, Pair>> = {
+  days: ['; {seconds} seconds are {years} years', '；{seconds} 秒即 {years} 年'],
+  documentDays: ['; documents are kept for {years} years', '；文档保存 {years} 年'],
+}
 
 /** The English phrases are in `@bcos-ts/alliance`. Each translation has the same values. */
 export const PHRASES_ZH: Readonly<Record<PhraseName, string>> = {

@@ -1,5 +1,9 @@
 /** Texts of the table of invoices, of their payment, and of the stops by an invoice. They load with the Desk. */
 export const INVOICE_PAGE_TEXTS = {
+  aboveBalance: [
+    'This is more than the balance of {money}. It fails unless money arrives first.',
+    '金额超过了账户余额 {money}。除非先有资金到账，否则会失败。',
+  ],
   adviceReject: [
     'If it is paid, reject it. If a part is left, press “Pay in parts”.',
     '如已付清，请拒绝这张发票；如尚有余款，请点击“分期支付”。',
@@ -56,6 +60,20 @@ export const INVOICE_PAGE_TEXTS = {
   owes: ['{debtor} owes {owner}', '{debtor} 应付 {owner}'],
   paid: ['Paid', '已付'],
   parties: ['Parties', '当事方'],
+  partsNone: [
+    'You have received no payment that names this invoice.',
+    '尚未收到注明这张发票的付款。',
+  ],
+  partsReceived: ['You have received for this invoice: {parts}.', '这张发票已收到：{parts}。'],
+  partsShort: [' With this offer, {money} is still missing.', '加上本要约的金额，仍差 {money}。'],
+  partsUnread: [
+    ' Some payments of the debtor cannot be read now, so there may be more.',
+    '债务人的部分付款暂时无法读取，实际收到的可能更多。',
+  ],
+  partsWhole: [
+    ' With this offer, the invoice is paid in full.',
+    '加上本要约的金额，发票即全额付清。',
+  ],
   payForInvoice: ['Pay it for this invoice', '用于支付这张发票'],
   payOpenAmount: ['Pay only the open amount', '只支付未付金额'],
   payInParts: ['Pay in parts', '分期支付'],

@@ -2,7 +2,9 @@
  * The operations of the member: those that wait for a second person, and the latest ones.
  * @module
  */
-import type { Operation, State, Terms } from '@bcos-ts/service/internal'
+import type { Balance, Operation, State, Terms } from '@bcos-ts/service/internal'
+import { createContext } from 'preact'
+import { useContext } from 'preact/hooks'
 import type { Draft } from '../../net/orders.ts'
 import { useService } from '../../state/service.ts'
 import { COMMAND_USER, useSession } from '../../state/session.ts'
@@ -14,6 +16,7 @@ import { BatchLink, People } from './batches.tsx'
 import { Cause } from './cause.tsx'
 import { DraftButton } from './draft-button.tsx'
 import { Item, ListPanel, usePaging, UserText } from './list.tsx'
+import { Shortfall } from './money-checks.tsx'
 import { BatchReceivers, PresentOwner, repaidInvoiceOf } from './receivers.tsx'
 import { operationText, useWords } from './words.ts'
 
@@ -78,10 +81,14 @@ export function Decision(
   )
 }
 
+/** One reading serves all waiting operations. */
+const BalancesContext = createContext<readonly Balance[] | undefined>(undefined)
+
 /** The sentence of a waiting operation, with its receivers. */
 function Request({ operation }: { readonly operation: Operation }) {
   const words = useWords()
   const [{ batch }, repaid] = [operation.terms, repaidInvoiceOf(operation)]
+  const balances = useContext(BalancesContext)
   return (
     <>
       {operationText(words, operation, words.exactParty)}
@@ -89,6 +96,7 @@ function Request({ operation }: { readonly operation: Operation }) {
       {repaid !== undefined && (
         <p>{filled(words.b, 'toReceivers', { receivers: <PresentOwner receivable={repaid} /> })}</p>
       )}
+      <Shortfall deed={operation} balances={balances} />
     </>
   )
 }
@@ -105,7 +113,14 @@ export function ApprovalsPanel() {
   const { value, ...rest } = useService('operations', { ...paging.query, unfinished: true })
   const items = value?.items.filter(({ state }) => state === 'awaitingApproval') ?? []
   const answer = { ...rest, value: value && { ...value, items } }
-  return <ListPanel title={b('approvals')} row={approvalItem} {...{ answer, paging }} />
+  const balances = useService('balances')
+  return (
+    <BalancesContext.Provider
+      value={balances.error === undefined ? balances.value?.items : undefined}
+    >
+      <ListPanel title={b('approvals')} row={approvalItem} {...{ answer, paging }} />
+    </BalancesContext.Provider>
+  )
 }
 
 /**

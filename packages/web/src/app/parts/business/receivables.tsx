@@ -24,27 +24,27 @@ export function InvoiceActions({ receivable }: Props) {
   if (!isConfirmed) return debtor.isOwn ? <Decision {...{ receivable, isReadable }} /> : null
   if (!isReadable) return null
   const invoice = invoiceName(words, { invoiceNumber, receivable: number })
-  const repayment = hasTerms ? (
-    <RepaymentForm receivable={receivable} />
-  ) : (
-    <OfferForm isRepayment receivable={receivable} />
-  )
-  return (
-    <>
-      {debtor.isOwn && (
-        <FormButton
-          text={b('repay')}
-          title={b('repayReceivable', { invoice })}
-          class={isPositive(receivable.openAmount ?? '1') ? 'main' : ''}
-          form={repayment}
-        />
-      )}
+  if (!debtor.isOwn)
+    return (
       <FormButton
         text={b('buy')}
         title={b('buyReceivable', { invoice })}
         form={<OfferForm receivable={receivable} />}
       />
-    </>
+    )
+  return (
+    <FormButton
+      text={b('repay')}
+      title={b('repayReceivable', { invoice })}
+      class={isPositive(receivable.openAmount ?? '1') ? 'main' : ''}
+      form={
+        hasTerms ? (
+          <RepaymentForm receivable={receivable} />
+        ) : (
+          <OfferForm isRepayment receivable={receivable} />
+        )
+      }
+    />
   )
 }
 

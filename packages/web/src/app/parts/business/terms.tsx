@@ -7,6 +7,7 @@ import { INVOICE_PAGE_TEXTS } from '../../texts/invoices.ts'
 import { cut } from '../chain-lists.tsx'
 import { Facts } from '../layout.tsx'
 import { AuditorNotice } from './cause.tsx'
+import { MoneyChecks } from './money-checks.tsx'
 import { BatchReceivers, PresentOwner, repaidInvoiceOf } from './receivers.tsx'
 import {
   assetText,
@@ -196,6 +197,7 @@ export function TermsList(draft: Draft) {
         ])}
       />
       {batch?.id && <BatchReceivers id={batch.id} />}
+      <MoneyChecks deed={draft} />
       {warningsOf(draft.terms).map((one) => (
         <p key={one} class="notice warning">
           {b(one)}

@@ -11,6 +11,7 @@ import { filled } from '../filled.ts'
 import { Badge } from '../layout.tsx'
 import { DraftButton } from './draft-button.tsx'
 import { Item, ListPanel } from './list.tsx'
+import { ReceivedParts } from './money-checks.tsx'
 import { owedTerms, termsLine } from './terms.tsx'
 import { accountOf, invoiceName, useWords } from './words.ts'
 
@@ -51,6 +52,7 @@ export function OffersPanel() {
               ? b('validUntil', { time: time(Date.parse(one.expiresAt)) })
               : b('offerOver')}
           </span>
+          <ReceivedParts offer={one} />
         </>
       }
     >
