@@ -168,11 +168,16 @@ function readPieces(body: DerReader): Uint8Array {
   return concatBytes(...parts)
 }
 
-function decrypt(algorithm: DerReader, password: Password, cipherText: Uint8Array): Uint8Array {
+function decrypt(
+  algorithm: DerReader,
+  password: Password,
+  cipherText: Uint8Array,
+  what = WHAT,
+): Uint8Array {
   try {
     return decryptByPassword(algorithm, password, cipherText)
   } catch (error) {
-    if (isCryptoError(error, 'CRYPTO_CIPHER')) throw new WrongPasswordError(WHAT)
+    if (isCryptoError(error, 'CRYPTO_CIPHER')) throw new WrongPasswordError(what)
     throw error
   }
 }
@@ -185,7 +190,7 @@ function findKeyBag(contents: Uint8Array, password: Password): Pkcs12Entry | und
     const value = bag.optional(0) ?? bag.fail('a bag is empty')
     if (type !== OID.keyBag && type !== OID.shroudedKeyBag) continue
     const { whole } = value.element()
-    const pkcs8 = type === OID.keyBag ? whole : decryptPrivateKeyInfo(whole, password)
+    const pkcs8 = type === OID.keyBag ? whole : decryptPrivateKeyInfo(whole, password, WHAT)
     return { key: decodePkcs8(pkcs8), name: bag.isAtEnd ? undefined : readName(bag.set()) }
   }
   return undefined
@@ -206,8 +211,12 @@ function readName(attributes: DerReader): string | undefined {
 }
 
 /** Decrypts EncryptedPrivateKeyInfo (PKCS#8) to PrivateKeyInfo. Throws `CRYPTO_WRONG_PASSWORD`. */
-export function decryptPrivateKeyInfo(bytes: Uint8Array, password: Password): Uint8Array {
+export function decryptPrivateKeyInfo(
+  bytes: Uint8Array,
+  password: Password,
+  what = 'encrypted private key',
+): Uint8Array {
   const body = new DerReader(bytes, 'encrypted private key').sequence()
   const algorithm = body.sequence()
-  return decrypt(algorithm, password, body.octets())
+  return decrypt(algorithm, password, body.octets(), what)
 }
