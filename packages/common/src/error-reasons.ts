@@ -12,6 +12,7 @@ export type ErrorReason =
   | 'callCancelled'
   | 'invalidCursor'
   | 'invalidProof'
+  | 'lastAdministrator'
   | 'noSuchFunction'
   | 'senderPaused'
   | 'tooManyRequests'

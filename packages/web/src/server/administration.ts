@@ -49,22 +49,26 @@ function changeToken(tokens: Tokens | undefined): Route {
 
 /** `change` is `add`, `role`, `password` or `remove`. */
 function changeUser(passwords: PasswordFile | undefined): Route {
-  return inputRoute(async (input, caller) => {
-    if (passwords === undefined) throw new UsageError('users', 'start the console with --users')
-    const [change, name] = [input.text('change'), input.text('name')]
-    const isKnown = (await passwords.users()).some((one) => one.name === name)
-    if (isKnown === (change === 'add')) {
-      throw new UsageError(name, isKnown ? 'this user exists already' : 'there is no such user')
-    }
-    if (change === 'remove') return caller.act('removeUser', { name }, () => passwords.remove(name))
-    const role = change === 'password' ? undefined : checkedRole(input.text('role'))
-    const password = change === 'role' ? undefined : checkedPassword(input.text('password'))
-    const action = isKnown ? (role === undefined ? 'setPassword' : 'setRole') : 'addUser'
-    const setter = { by: caller.user?.credential, source: sourceOf(caller) }
-    return caller.act(action, { name, role }, () =>
-      passwords.set({ name, role, password, ...setter }),
-    )
-  })
+  return inputRoute(
+    async (input, caller) => {
+      if (passwords === undefined) throw new UsageError('users', 'start the console with --users')
+      const [change, name] = [input.text('change'), input.text('name')]
+      const isKnown = (await passwords.users()).some((one) => one.name === name)
+      if (isKnown === (change === 'add')) {
+        throw new UsageError(name, isKnown ? 'this user exists already' : 'there is no such user')
+      }
+      if (change === 'remove')
+        return caller.act('removeUser', { name }, () => passwords.remove(name))
+      const role = change === 'password' ? undefined : checkedRole(input.text('role'))
+      const password = change === 'role' ? undefined : checkedPassword(input.text('password'))
+      const action = isKnown ? (role === undefined ? 'setPassword' : 'setRole') : 'addUser'
+      const setter = { by: caller.user?.credential, source: sourceOf(caller) }
+      return caller.act(action, { name, role }, () =>
+        passwords.set({ name, role, password, ...setter }),
+      )
+    },
+    ({ code, details }) => ({ code, details }),
+  )
 }
 
 function checkedRole(text: string): (typeof WEB_ROLES)[number] {

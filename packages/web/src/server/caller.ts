@@ -69,10 +69,15 @@ export function jsonRoute(read: (query: URLSearchParams, caller: Caller) => unkn
 }
 
 /** A route that reads its request as `answerInput` does, and answers with the result of `act`, or else with an empty object. */
-export function inputRoute(act: (input: Input, caller: Caller) => Promise<object | void>): Route {
+export function inputRoute(
+  act: (input: Input, caller: Caller) => Promise<object | void>,
+  furtherOf?: Parameters<typeof answerInput>[2],
+): Route {
   return (exchange, caller) =>
-    answerInput(exchange, async (input) =>
-      sendJson(exchange, 200, (await act(input, caller)) ?? {}),
+    answerInput(
+      exchange,
+      async (input) => sendJson(exchange, 200, (await act(input, caller)) ?? {}),
+      furtherOf,
     )
 }
 

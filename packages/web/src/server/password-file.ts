@@ -6,6 +6,7 @@
 import { scrypt, type ScryptOptions, timingSafeEqual } from 'node:crypto'
 import { promisify } from 'node:util'
 import {
+  BcosError,
   fromHex,
   isHex,
   type RandomSource,
@@ -225,12 +226,32 @@ export class PasswordFile {
     return entries.map(({ name, role, salt }) => ({ name, role, credential: salt }))
   }
 
+  /** Refuses to take the role from the last administrator. */
   set(change: UserChange): Promise<void> {
-    return this.#changes.run(() => setUser(this.#file, change, this.#random))
+    return this.#changes.run(async () => {
+      if ((change.role ?? 'administrator') !== 'administrator')
+        await this.#assertNotLastAdministrator(change.name)
+      await setUser(this.#file, change, this.#random)
+    })
   }
 
+  /** Refuses to remove the last administrator. */
   remove(name: string): Promise<void> {
-    return this.#changes.run(() => removeWebUser(this.#file, name))
+    return this.#changes.run(async () => {
+      await this.#assertNotLastAdministrator(name)
+      await removeWebUser(this.#file, name)
+    })
+  }
+
+  /** It runs in the queue of changes, so two administrators cannot remove each other at once. */
+  async #assertNotLastAdministrator(name: string): Promise<void> {
+    const entries = await entriesOf(this.#file, true)
+    const administrators = entries.filter(({ role }) => role === 'administrator')
+    if (administrators.length === 0 || administrators.some((one) => one.name !== name)) return
+    const message = `${name} is the last administrator; first give this role to another user`
+    throw new BcosError('CLI_USAGE', message, {
+      details: { argument: name, reason: 'lastAdministrator' },
+    })
   }
 
   /** `busy` when too many checks run at the same time. */
