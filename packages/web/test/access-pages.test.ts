@@ -111,8 +111,9 @@ describe.skipIf(reason !== undefined)(
       ).toBe(1)
       owner = openKeyFile(files[2]!).open('').secretKey
       await button('Lock key').click()
+      page.once('dialog', (question) => void question.accept())
       await create('again', pem)
-      // It has the same address, and so replaces the first.
+      // It has the same address, and so replaces the first after a question.
       expect(await button('Export the key first').count()).toBe(0)
       await check('keys')
     })

@@ -33,6 +33,10 @@ export interface Order extends Draft {
   readonly key: string
   /** When the user has last confirmed it. Absent before that. */
   readonly confirmedMs?: number
+  /** Set when the user enters a request again that is still kept. It then stands for the earlier one. */
+  readonly isEnteredAgain?: boolean | undefined
+  /** Set when the user wants the same a second time: when the first one was confirmed. */
+  readonly firstMs?: number | undefined
   /** Starts the operation again if it has had no effect. */
   readonly isRetry?: boolean
 }

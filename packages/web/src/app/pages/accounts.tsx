@@ -9,7 +9,7 @@ import { RegisteredAccountsPanel } from '../parts/registered-accounts.tsx'
 import { ItemTable } from '../parts/table.tsx'
 import { useChain } from '../state/chain.ts'
 import { useClosedGroup } from '../state/closed-group.ts'
-import { canKeepKeys, removeKey, type StoredKey, storedKeys } from '../state/keys.ts'
+import { canKeepKeys, removeKey, type StoredKey, useStoredKeys } from '../state/keys.ts'
 import { useText } from '../state/language.ts'
 import { useMayWrite } from '../state/rights.tsx'
 import { useSigner } from '../state/signer.tsx'
@@ -38,15 +38,10 @@ function KeysPanel() {
   const t = useText()
   const { suite } = useChain()
   const { account } = useSigner()
-  const [, setChanges] = useState(0)
   const [exported, setExported] = useState<StoredKey>()
   const maySign = useMayWrite()
-  const keys = storedKeys(suite.name)
+  const keys = useStoredKeys(suite.name)
   if (!maySign && keys.length === 0) return null
-  const remove = (key: StoredKey): void => {
-    removeKey(key)
-    setChanges((before) => before + 1)
-  }
   return (
     <Panel title={t('keysHere')}>
       <p>{t('keysText')}</p>
@@ -75,7 +70,7 @@ function KeysPanel() {
                   name={key.name}
                   question={t('removeKeyQuestion', { name: key.name })}
                   isDanger
-                  onClick={() => remove(key)}
+                  onClick={() => removeKey(key)}
                 />
               </span>
             ),
@@ -83,7 +78,7 @@ function KeysPanel() {
           ],
         ]}
       />
-      {exported !== undefined && (
+      {exported !== undefined && keys.some(({ sealed }) => sealed === exported.sealed) && (
         <ExportKeyDialog stored={exported} onClose={() => setExported(undefined)} />
       )}
       {canKeepKeys && maySign && (

@@ -10,7 +10,7 @@ import { PageTitle, Panel } from '../parts/layout.tsx'
 import { PageLink } from '../parts/references.tsx'
 import { ItemTable } from '../parts/table.tsx'
 import { useChain } from '../state/chain.ts'
-import { forgetContract, keptContracts } from '../state/kept-contracts.ts'
+import { forgetContract, useKeptContracts } from '../state/kept-contracts.ts'
 import { useText } from '../state/language.ts'
 import { OnlyForWriters } from '../state/rights.tsx'
 
@@ -19,12 +19,7 @@ export function ContractsPage() {
   const t = useText()
   const chain = useChain()
   const [compiled, setCompiled] = useState<Compiled>()
-  const [contracts, setContracts] = useState(() => keptContracts(chain))
-  const refresh = (): void => setContracts(keptContracts(chain))
-  const forget = (address: string): void => {
-    forgetContract(chain, address)
-    refresh()
-  }
+  const contracts = useKeptContracts(chain)
   return (
     <>
       <PageTitle title={t('contracts')} />
@@ -49,7 +44,11 @@ export function ContractsPage() {
               [
                 t('actions'),
                 ({ address, name }) => (
-                  <RowButton text={t('forget')} name={name} onClick={() => forget(address)} />
+                  <RowButton
+                    text={t('forget')}
+                    name={name}
+                    onClick={() => forgetContract(chain, address)}
+                  />
                 ),
                 'action',
               ],
@@ -57,7 +56,7 @@ export function ContractsPage() {
           />
         </Panel>
       )}
-      <AddContractPanel onAdded={refresh} />
+      <AddContractPanel />
     </>
   )
 }

@@ -139,6 +139,10 @@ function RolePanel({ members }: { readonly members: readonly Member[] }) {
   const action = useAction()
   // A closed group refuses these calls.
   if (useClosedGroup().value !== null) return null
+  const question = ({ text }: FormValues): string => {
+    const role = (['sealer', 'observer'] as const).find((one) => one === text('role')) ?? 'free'
+    return t('roleQuestion', { name: nodeName(chain, text('node')), role: t(role) })
+  }
   const submit = ({ text }: FormValues): Promise<void> =>
     action.run(async (account) => {
       const consensus = new Consensus({ client: chain.client, account })
@@ -149,7 +153,7 @@ function RolePanel({ members }: { readonly members: readonly Member[] }) {
     })
   return (
     <Panel title={t('changeRole')}>
-      <Form class="row" onSend={submit}>
+      <Form class="row" question={question} onSend={submit}>
         <SelectField label={t('node')} name="node">
           {optionsFrom(members.map(({ nodeId }) => [nodeId, nodeName(chain, nodeId)]))}
         </SelectField>

@@ -99,6 +99,7 @@ function Rows({ source, columns }: RowsProps) {
           source={source}
           columns={columns}
           row={edited === 'new' ? undefined : edited}
+          onChange={page.reload}
           onClose={() => {
             setEdited(undefined)
             page.reload()

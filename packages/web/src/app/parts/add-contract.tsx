@@ -17,7 +17,7 @@ export function AddContractPanel({
 }: {
   /** Given on the page of an address. */
   readonly address?: string
-  readonly onAdded: () => void
+  readonly onAdded?: () => void
 }) {
   const t = useText()
   const chain = useChain()
@@ -33,7 +33,7 @@ export function AddContractPanel({
       if (found === undefined) throw new Error(t('notRegistered'))
       keepContract(chain, found)
       values.clear()
-      onAdded()
+      onAdded?.()
     })
   return (
     <Panel title={t('addContract')}>

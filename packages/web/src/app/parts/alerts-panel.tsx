@@ -44,7 +44,9 @@ export function AlertsPanel({ onChange }: { readonly onChange: () => void }) {
     <Panel title={t('alerts')}>
       <p>{t('alertsText')}</p>
       <Loading error={error} isQuiet />
-      <AlertTable alerts={view?.alerts ?? []} isBusy={task.isBusy} send={send} onEdit={setEdited} />
+      {view !== undefined && (
+        <AlertTable alerts={view.alerts} isBusy={task.isBusy} send={send} onEdit={setEdited} />
+      )}
       {edited !== '' && (
         <SettingForm
           key={edited}
@@ -53,6 +55,7 @@ export function AlertsPanel({ onChange }: { readonly onChange: () => void }) {
               {t('editAlert')}: <bdi>{edited}</bdi>
             </>
           }
+          isBusy={task.isBusy}
           onSend={({ fields }) => send('edit', { ...fields, name: edited })}
           onCancel={() => setEdited('')}
         >
@@ -63,6 +66,7 @@ export function AlertsPanel({ onChange }: { readonly onChange: () => void }) {
         <AlertForm
           kinds={view?.kinds ?? []}
           businessKinds={view?.businessKinds ?? []}
+          isBusy={task.isBusy}
           onAdd={(request) => send('add', request)}
           onCancel={() => setAdding(false)}
         />
@@ -165,6 +169,7 @@ function State({ open, waiting, problem }: AlertView) {
 function AlertForm(props: {
   readonly kinds: readonly StateKind[]
   readonly businessKinds: readonly BusinessKind[]
+  readonly isBusy: boolean
   readonly onAdd: (request: object) => Promise<void>
   readonly onCancel: () => void
 }) {
@@ -179,7 +184,7 @@ function AlertForm(props: {
     return props.onAdd({ ...fields, ...choices, language, group })
   }
   return (
-    <SettingForm title={t('addAlert')} onSend={add} onCancel={props.onCancel}>
+    <SettingForm title={t('addAlert')} isBusy={props.isBusy} onSend={add} onCancel={props.onCancel}>
       <InputField label={t('alertName')} name="name" required maxLength={64} {...PLAIN} />
       <SelectField
         label={t('alertFormat')}

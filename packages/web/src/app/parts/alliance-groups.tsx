@@ -179,7 +179,13 @@ function OpenVote(
         {t('votesOf', { n: votes.length, needed: votesNeeded })})
       </span>
       {canVote && (
-        <TaskButton task={task} text={t('voteFor')} class="small" onClick={() => task.run(vote)} />
+        <TaskButton
+          task={task}
+          text={t('voteFor')}
+          class="small"
+          question={t('roleVoteQuestion', { name, role: t(roleName(change)), group: group.name })}
+          onClick={() => task.run(vote)}
+        />
       )}
     </p>
   )
@@ -207,6 +213,12 @@ function OwnPart(props: GroupProps & { readonly isMember: boolean }) {
 /** Votes to invite, promote, demote or remove a member. */
 function RoleForm({ group, view, task }: GroupProps) {
   const t = useText()
+  const question = ({ text }: FormValues): string =>
+    t('roleVoteQuestion', {
+      name: text('member'),
+      role: t(roleName(partOf(text('role')))),
+      group: group.name,
+    })
   const vote = ({ text }: FormValues): void => {
     const part = partOf(text('role'))
     void task.run(() =>
@@ -216,7 +228,7 @@ function RoleForm({ group, view, task }: GroupProps) {
   return (
     <details>
       <summary>{t('changeParts')}</summary>
-      <Form class="row" onSend={vote}>
+      <Form class="row" question={question} onSend={vote}>
         <SelectField label={t('organisation')} name="member">
           {optionsOf(view.members.flatMap(({ isSelf, name }) => (isSelf ? [] : name)))}
         </SelectField>

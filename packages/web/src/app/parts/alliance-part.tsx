@@ -17,7 +17,7 @@ export interface AlliancePartProps {
 export function useDecisions(): Task {
   const { reload } = useChain().allianceView
   const task = useTask()
-  return { ...task, run: (work) => task.run(() => work().then(reload)) }
+  return { ...task, run: (work) => task.run(() => work().finally(reload)) }
 }
 
 /** Names of organisations, each isolated from the direction of the text around it. */

@@ -14,12 +14,28 @@ export function Button({ text, ...button }: ButtonProps) {
   )
 }
 
+/** The second click of a double click. Quick work is over by then, and another button may lie under the pointer. */
+export const isRepeatedClick = ({ detail }: MouseEvent): boolean => detail > 1
+
+/** Counts a double click once, and first asks the question if there is one. */
+const once =
+  (onClick: NonNullable<ButtonProps['onClick']>, question?: string): typeof onClick =>
+  (event) =>
+    !isRepeatedClick(event) && (question === undefined || confirm(question)) && onClick(event)
+
 /** Starts a task, and is disabled while that runs. Without `onClick`, it sends its form. */
 export function TaskButton({
   task,
+  question,
+  onClick,
   ...button
-}: ButtonProps & { readonly task: { readonly isBusy?: boolean } }) {
-  return <Button {...button} disabled={task.isBusy} />
+}: ButtonProps & {
+  readonly task: { readonly isBusy?: boolean }
+  /** The user must agree to this before `onClick` runs. */
+  readonly question?: string
+}) {
+  const click = onClick && { onClick: once(onClick, question) }
+  return <Button {...button} {...click} disabled={task.isBusy} />
 }
 
 /** A button in a row of a table. Screen readers get its text with the name of the row, or else its `label`. */
@@ -40,7 +56,7 @@ export function RowButton(props: {
       class={isDanger ? 'small danger' : 'small'}
       aria-label={label}
       disabled={disabled}
-      onClick={() => (question === undefined || confirm(question)) && onClick()}
+      onClick={once(() => onClick(), question)}
     />
   )
 }

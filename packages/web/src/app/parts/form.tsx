@@ -1,4 +1,7 @@
+import { messageOf } from '@bcos-ts/common/internal'
 import type { ComponentChildren, ComponentProps, InputHTMLAttributes } from 'preact'
+import { useRef, useState } from 'preact/hooks'
+import { isRepeatedClick } from './buttons.tsx'
 import { Field } from './layout.tsx'
 
 /** What the user has typed into a form. */
@@ -15,22 +18,56 @@ export interface FormValues {
   readonly clear: () => void
 }
 
-/** A form that is handled by the page instead of sent. */
+/**
+ * A form that is handled by the page instead of sent. The same entries are not sent again while `onSend` runs, and a double
+ * click counts once. It keeps its entries, and shows an error that `onSend` throws.
+ */
 export function Form({
   onSend,
+  question,
+  children,
   ...others
 }: Omit<ComponentProps<'form'>, 'onSubmit'> & {
   readonly class: 'row' | 'stack' | 'search' | 'audit'
   readonly onSend: (values: FormValues) => void | Promise<void>
+  /** The user must first agree to this. */
+  readonly question?: (values: FormValues) => string
 }) {
+  const running = useRef<FormValues>(undefined)
+  const [problem, setProblem] = useState<string>()
+  const send = async (values: FormValues): Promise<void> => {
+    if (running.current !== undefined) return
+    if (question !== undefined && !confirm(question(values))) return
+    running.current = values
+    setProblem(undefined)
+    try {
+      await onSend(values)
+    } catch (error) {
+      setProblem(messageOf(error))
+    }
+    if (running.current === values) running.current = undefined
+  }
   return (
     <form
       {...others}
+      onInputCapture={() => (running.current = undefined)}
+      onClickCapture={(event) => {
+        const { target } = event
+        const isSending = target instanceof HTMLButtonElement && target.type === 'submit'
+        if (isSending && isRepeatedClick(event)) event.preventDefault()
+      }}
       onSubmit={(event) => {
         event.preventDefault()
-        void onSend(valuesOf(event.currentTarget))
+        void send(valuesOf(event.currentTarget))
       }}
-    />
+    >
+      {children}
+      {problem !== undefined && (
+        <p class="notice bad" role="alert">
+          {problem}
+        </p>
+      )}
+    </form>
   )
 }
 

@@ -21,7 +21,7 @@ import { useMayWrite } from '../state/rights.tsx'
 import { useReader } from '../state/signer.tsx'
 import { useAnswer } from '../state/use-answer.ts'
 import { AuditorNotice } from './business/cause.tsx'
-import { Button } from './buttons.tsx'
+import { Button, TaskButton } from './buttons.tsx'
 import { Form, type FormValues, optionsOf, SelectField } from './form.tsx'
 import { Backing, HiddenAmount, Records } from './hidden-payments.tsx'
 import { Badge, Facts, Field, Panel } from './layout.tsx'
@@ -73,7 +73,9 @@ export function HiddenWalletPanel() {
       const done = await run(chain, account, { act, seenNotice: result.notice }, values)
       setResult({ ...done, asset: values.text('asset').trim() })
       if (done?.isStopped === true) return { isGood: false, text: t('walletStopped') }
-      return { isGood: done !== undefined, text: t(done ? 'done' : 'walletInterrupted') }
+      const text = t(done ? 'done' : 'walletInterrupted')
+      const lateText = done?.text === undefined ? text : `${t('walletPassOn')} ${done.text}`
+      return { isGood: done !== undefined, text, lateText }
     }
     return isLocal(act) ? task.run(() => work(reader)) : action.run(work)
   }
@@ -85,13 +87,20 @@ export function HiddenWalletPanel() {
   return (
     <Panel
       title={t('wallet')}
-      actions={<Button text={t('walletNewKey')} onClick={() => keyTask.run(saveNewKey)} />}
+      actions={
+        <TaskButton
+          task={keyTask}
+          text={t('walletNewKey')}
+          onClick={() => keyTask.run(saveNewKey)}
+        />
+      }
     >
       <Form class="stack" aria-label={t('wallet')} onSend={send}>
         <div class="row">
           <SelectField
             label={t('action')}
             value={act}
+            disabled={action.isBusy || task.isBusy}
             onChange={(event) => onChoose(event.currentTarget.value)}
           >
             {optionsOf(acts, (one) => t(`${one}Act`))}

@@ -14,7 +14,7 @@ import {
   reportRows,
 } from '@bcos-ts/sdk/internal/audit'
 import type { ComponentChildren } from 'preact'
-import { useEffect, useRef, useState } from 'preact/hooks'
+import { useState } from 'preact/hooks'
 import { isUnknownMethod } from '../net/node-errors.ts'
 import { useTask } from '../state/action.tsx'
 import { useChain } from '../state/chain.ts'
@@ -130,8 +130,6 @@ function ExportButton<TFilter extends PageFilter, T>(
   const task = useTask()
   const decimalsOf = useDecimalsReader()
   const [lines, setLines] = useState(0)
-  const isShown = useRef(true)
-  useEffect(() => () => void (isShown.current = false), [])
   const {
     query,
     filter,
@@ -151,7 +149,7 @@ function ExportButton<TFilter extends PageFilter, T>(
     )) {
       parts.push(new Blob([part.text]))
       setLines((count += part.count))
-      if (count > EXPORT_LINES_MAX || !isShown.current)
+      if (count > EXPORT_LINES_MAX)
         return { isGood: false, text: t('exportTooLong', { n: EXPORT_LINES_MAX }) }
     }
     download(new Blob(parts, { type: 'text/csv' }), `${name}.csv`)

@@ -22,6 +22,8 @@ const STANDINGS: ReadonlyMap<TextName, MemberStanding> = new Map<TextName, Membe
   ['inviteWitness', { memberKind: 'witness', isWitness: true }],
 ])
 
+const commandOf = ({ text }: Pick<NewInvitation, 'text'>): string => `bcos-ts alliance join ${text}`
+
 /** Open invitations, and a form for new ones. */
 export function InvitationsPanel({ view }: AlliancePartProps) {
   const t = useText()
@@ -31,8 +33,11 @@ export function InvitationsPanel({ view }: AlliancePartProps) {
   const invite = ({ text, clear }: FormValues): void => {
     setCreated(undefined)
     void task.run(async () => {
-      setCreated(await createInvitation(view, text))
+      const invitation = await createInvitation(view, text)
+      setCreated(invitation)
       clear()
+      const lateText = `${t('sendInvitation', { name: invitation.name })} ${commandOf(invitation)}`
+      return { isGood: true, text: t('done'), lateText }
     })
   }
   const withdraw = (name: string): void => {
@@ -134,7 +139,7 @@ export function InvitationText(props: {
   return (
     <section class="notice stack" aria-label={t('invitationOf', { name })}>
       <p>{t('sendInvitation', { name })}</p>
-      <Copyable text={`bcos-ts alliance join ${text}`} />
+      <Copyable text={commandOf(invitation)} />
       <QrCode text={text} label={t('qrCode')} />
       {onClose && <Button text={t('close')} onClick={onClose} />}
     </section>

@@ -5,6 +5,7 @@ import type { Task } from '../state/action.tsx'
 import { useChain } from '../state/chain.ts'
 import { auditOf } from '../state/index-pages.ts'
 import { useText } from '../state/language.ts'
+import { useIsShown } from '../state/late-outcomes.tsx'
 import { Button } from './buttons.tsx'
 import { shortText } from './references.tsx'
 
@@ -21,6 +22,7 @@ export function LeaveButton(props: {
   const { client } = useChain()
   const { name, groupId, self, task } = props
   const [isAsking, setAsking] = useState(false)
+  const isShown = useIsShown()
   const warnings = async (): Promise<readonly string[]> => {
     const { items, unknown } = await alliance.holdings()
     const held = items.filter(({ group }) => group === name)
@@ -35,6 +37,7 @@ export function LeaveButton(props: {
     setAsking(true)
     const lines = await warnings().catch(() => [t('holdingsUnknown')])
     setAsking(false)
+    if (!isShown()) return
     if (!confirm([t('leaveQuestion', { name }), '', ...lines, t('holdingsHidden')].join('\n')))
       return
     await task.run(() => alliance.changeRole({ groups: [name], member: self, role: 'none' }))

@@ -83,7 +83,10 @@ export function PermissionsPanel({ isClosed }: { readonly isClosed: boolean }) {
     governance: new Governance({ client, account }),
     permission: new Permission({ client, account }),
   })
-  const members = useAnswer(() => role.list(servicesOf(reader)), [role])
+  const members = useAnswer(
+    async () => ({ role, list: await role.list(servicesOf(reader)) }),
+    [role],
+  )
   const change = (work: (signed: Services) => Promise<NativeResult>): void => {
     void action.run(async (account) => {
       const result = await work(servicesOf(account))
@@ -103,11 +106,12 @@ export function PermissionsPanel({ isClosed }: { readonly isClosed: boolean }) {
           {optionsOf(titles, t)}
         </SelectField>
       </div>
-      {members.value === undefined ? (
+      {/* The list of the role that was chosen before must not offer to revoke this one. */}
+      {members.value?.role !== role ? (
         <Loading error={members.error} />
       ) : (
         <MemberTable
-          members={members.value}
+          members={members.value.list}
           title={role.title}
           isBusy={action.isBusy}
           onRevoke={(address) => change((signed) => role.revoke(signed, address))}
@@ -117,6 +121,9 @@ export function PermissionsPanel({ isClosed }: { readonly isClosed: boolean }) {
       {mayGrant && (
         <Form
           class="row"
+          question={({ text }) =>
+            t('grantQuestion', { address: text('address'), role: t(role.title) })
+          }
           onSend={({ text }) => change((signed) => role.grant(signed, text('address').trim()))}
         >
           <InputField label={t('address')} name="address" required pattern="0x[0-9a-fA-F]{40}" />
@@ -154,6 +161,7 @@ function MemberTable(props: {
               <RowButton
                 text={t('revoke')}
                 name={address}
+                question={t('revokeRightQuestion', { address, role: t(title) })}
                 disabled={isBusy}
                 onClick={() => onRevoke(address)}
               />

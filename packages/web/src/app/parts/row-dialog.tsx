@@ -31,10 +31,22 @@ interface RowProps {
 }
 
 /** Adds, changes or removes one row. */
-export function RowDialog({ onClose, ...props }: RowProps & { readonly onClose: () => void }) {
+export function RowDialog({
+  onClose,
+  onChange,
+  ...props
+}: RowProps & {
+  readonly onClose: () => void
+  /** Runs after each attempt, also when the dialog was closed before its end. */
+  readonly onChange: () => void
+}) {
   const t = useText()
   const { source, row } = props
-  const action = useAction()
+  const signed = useAction()
+  const action: Action = {
+    ...signed,
+    run: (work) => signed.run((account) => work(account).finally(onChange)),
+  }
   const stored = useAnswer(async () => ({ found: row && (await findRow(source, row)) }), [])
   const found = stored.value?.found
   const isGone = row !== undefined && stored.value !== undefined && found === undefined

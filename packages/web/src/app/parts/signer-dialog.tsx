@@ -1,7 +1,8 @@
 import { useState } from 'preact/hooks'
 import { useChain } from '../state/chain.ts'
-import { canKeepKeys, openKey, storedKeys } from '../state/keys.ts'
+import { canKeepKeys, openKey, useStoredKeys } from '../state/keys.ts'
 import { type TextName, useText } from '../state/language.ts'
+import { useIsShown } from '../state/late-outcomes.tsx'
 import { accountName } from '../state/names.ts'
 import { useSigner } from '../state/signer.tsx'
 import { CloseButton, Dialog } from './business/dialog.tsx'
@@ -13,11 +14,14 @@ import { PageLink } from './references.tsx'
 
 /** Opens a stored key for a signature, or creates the first one. */
 export function SignerDialog() {
+  return useSigner().isAsking ? <KeyDialog /> : null
+}
+
+function KeyDialog() {
   const t = useText()
   const { suite } = useChain()
-  const { isAsking, decline } = useSigner()
-  if (!isAsking) return null
-  const keys = storedKeys(suite.name)
+  const { decline } = useSigner()
+  const keys = useStoredKeys(suite.name)
   return (
     <Dialog isPlain title={t(keys.length === 0 ? 'newKey' : 'signWith')} onClose={decline}>
       {!canKeepKeys && <p class="notice warning">{t('keysNeedHttps')}</p>}
@@ -34,11 +38,13 @@ function OpenKeyForm() {
   const chain = useChain()
   const { suite } = chain
   const signer = useSigner()
-  const keys = storedKeys(suite.name)
+  const keys = useStoredKeys(suite.name)
+  const isShown = useIsShown()
   const [problem, setProblem] = useState<TextName>()
   const open = async ({ text }: FormValues): Promise<void> => {
     const key = keys.find(({ address }) => address === text('address'))
     const secretKey = key && (await openKey(key, text('passphrase')))
+    if (!isShown()) return
     if (secretKey === undefined) setProblem('wrongPassphrase')
     else signer.open(secretKey)
   }
@@ -57,7 +63,8 @@ function OpenKeyForm() {
       <p role="alert" class="bad">
         {problem !== undefined && t(problem)}
       </p>
-      <p>
+      {/* On the page Accounts, the link changes no address. */}
+      <p onClick={({ target }) => target instanceof HTMLAnchorElement && signer.decline()}>
         <PageLink to="accounts" text={t('manageKeys')} />
       </p>
       <Button text={t('open')} class="main" />

@@ -25,7 +25,9 @@ export function TokensPanel({ onChange }: { readonly onChange: () => void }) {
     await task.run(async () => {
       const { token } = await callServer<{ token?: string }>('tokens', { change, name, role })
       setMade(token === undefined ? undefined : { name, token })
-      setAdding(false)
+      if (change === 'add') setAdding(false)
+      const lateText = `${t('apiTokenOf', { name })}: ${token} ${t('apiTokenOnce')}`
+      return { isGood: true, text: t('done'), ...(token !== undefined && { lateText }) }
     })
     tokens.reload()
     onChange()
@@ -36,7 +38,9 @@ export function TokensPanel({ onChange }: { readonly onChange: () => void }) {
     <Panel title={t('apiTokens')}>
       <p>{t('apiTokensText')}</p>
       <Loading error={tokens.error} isQuiet />
-      <TokenTable tokens={tokens.value ?? []} send={send} />
+      {tokens.value !== undefined && (
+        <TokenTable tokens={tokens.value} isBusy={task.isBusy} send={send} />
+      )}
       {made !== undefined && (
         <InputField
           label={t('apiTokenOf', { name: made.name })}
@@ -66,9 +70,11 @@ export function TokensPanel({ onChange }: { readonly onChange: () => void }) {
 
 function TokenTable({
   tokens,
+  isBusy,
   send,
 }: {
   readonly tokens: readonly WebUser[]
+  readonly isBusy: boolean
   readonly send: Send
 }) {
   const t = useText()
@@ -89,6 +95,7 @@ function TokenTable({
                 text={t('renewApiToken')}
                 name={name}
                 question={t('renewApiTokenQuestion', { name })}
+                disabled={isBusy}
                 onClick={() => send('renew', name)}
               />
               <RowButton
@@ -96,6 +103,7 @@ function TokenTable({
                 name={name}
                 question={t('removeApiTokenQuestion', { name })}
                 isDanger
+                disabled={isBusy}
                 onClick={() => send('remove', name)}
               />
             </span>

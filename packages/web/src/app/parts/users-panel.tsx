@@ -1,5 +1,6 @@
+import { hasReason } from '@bcos-ts/common/internal'
 import { useState } from 'preact/hooks'
-import { WEAKEST_FIRST, type WebUser } from '../../server/roles.ts'
+import { roleOf, WEAKEST_FIRST, type WebUser } from '../../server/roles.ts'
 import { callServer } from '../net/server.ts'
 import { TaskOutcome, useTask } from '../state/action.tsx'
 import { useText } from '../state/language.ts'
@@ -13,7 +14,10 @@ import { NewLoginFields, roleOptions, SettingForm } from './settings-parts.tsx'
 import { ItemTable } from './table.tsx'
 
 /** `onDone` runs if the server has made the change. */
-type Change = (request: object, onDone?: () => void) => Promise<void>
+type Change = (
+  request: Readonly<Record<string, string | undefined>>,
+  onDone?: () => void,
+) => Promise<void>
 
 export function UsersPanel({ onChange }: { readonly onChange: () => void }) {
   const t = useText()
@@ -23,7 +27,13 @@ export function UsersPanel({ onChange }: { readonly onChange: () => void }) {
   /** The user whose password is set; empty for a new one. */
   const [edited, setEdited] = useState<string>()
   const change: Change = async (request, onDone) => {
-    await task.run(() => callServer<void>('users', request).then(() => onDone?.()))
+    await task.run(async () => {
+      await callServer('users', request).catch((error: unknown) => {
+        if (!hasReason(error, 'lastAdministrator')) throw error
+        throw new Error(t('lastAdministrator', { name: request['name'] ?? '' }))
+      })
+      onDone?.()
+    })
     users.reload()
     onChange()
   }
@@ -40,8 +50,13 @@ export function UsersPanel({ onChange }: { readonly onChange: () => void }) {
       {!hasPasswords && <p>{t('noUserFile')}</p>}
       <RoleDescriptions />
       <Loading error={users.error} isQuiet />
-      {hasPasswords && (
-        <UserTable users={users.value ?? []} change={change} onPassword={setEdited} />
+      {hasPasswords && users.value !== undefined && (
+        <UserTable
+          users={users.value}
+          isBusy={task.isBusy}
+          change={change}
+          onPassword={setEdited}
+        />
       )}
       {hasPasswords && edited === undefined && (
         <Button text={t('addUser')} onClick={() => setEdited('')} />
@@ -104,13 +119,45 @@ function CompanyUsers() {
   )
 }
 
+/** A menu changes its value with an arrow key, so the choice alone changes nothing. */
+function RoleMenu(props: WebUser & { readonly isBusy: boolean; readonly change: Change }) {
+  const t = useText()
+  const { name, role, isBusy, change } = props
+  const [chosen, choose] = useState(role)
+  return (
+    <span class="buttons">
+      <select
+        aria-label={`${t('role')} ${name}`}
+        value={chosen}
+        onChange={({ currentTarget }) => choose(roleOf(currentTarget.value) ?? role)}
+      >
+        {roleOptions(t, WEAKEST_FIRST)}
+      </select>
+      {chosen !== role && (
+        <RowButton
+          text={t('change')}
+          label={t('changeRoleOf', { name })}
+          question={t('roleQuestion', { name, role: t(`${chosen}User`) })}
+          disabled={isBusy}
+          onClick={async () => {
+            let isChanged = false
+            await change({ change: 'role', name, role: chosen }, () => (isChanged = true))
+            if (!isChanged) choose(role)
+          }}
+        />
+      )}
+    </span>
+  )
+}
+
 function UserTable(props: {
+  readonly isBusy: boolean
   readonly users: readonly WebUser[]
   readonly change: Change
   readonly onPassword: (name: string) => void
 }) {
   const t = useText()
-  const { users, change, onPassword } = props
+  const { users, isBusy, change, onPassword } = props
   return (
     <ItemTable
       label={t('consoleUsers')}
@@ -118,20 +165,7 @@ function UserTable(props: {
       keyOf={({ name }) => name}
       columns={[
         [t('userName'), ({ name }) => <bdi>{name}</bdi>],
-        [
-          t('role'),
-          ({ name, role }) => (
-            <select
-              aria-label={`${t('role')} ${name}`}
-              value={role}
-              onChange={({ currentTarget }) =>
-                void change({ change: 'role', name, role: currentTarget.value })
-              }
-            >
-              {roleOptions(t, WEAKEST_FIRST)}
-            </select>
-          ),
-        ],
+        [t('role'), (user) => <RoleMenu key={user.role} {...user} {...{ isBusy, change }} />],
         [
           t('actions'),
           ({ name }) => (
@@ -146,6 +180,7 @@ function UserTable(props: {
                 name={name}
                 question={t('removeUserQuestion', { name })}
                 isDanger
+                disabled={isBusy}
                 onClick={() => change({ change: 'remove', name })}
               />
             </span>

@@ -51,10 +51,10 @@ export function App({ token }: { readonly token: string | undefined }) {
   return (
     <WordingContext.Provider value={wording}>
       {stage.type === 'starting' && <Loading error={stage.error} />}
-      {stage.type === 'login' && <LoginPage {...stage} onOpen={() => open()} />}
+      {stage.type === 'login' && <LoginPage {...stage} onLanguage={choose} onOpen={() => open()} />}
       {'session' in stage && (
         <SessionContext.Provider value={stage.session}>
-          {stage.type === 'new' && <SetupPage onEnd={() => open()} />}
+          {stage.type === 'new' && <SetupPage onLanguage={choose} onEnd={() => open()} />}
           {stage.type === 'open' && <Console onLanguage={choose} onLoggedOut={() => open()} />}
         </SessionContext.Provider>
       )}

@@ -8,6 +8,7 @@ import { Loading, PageTitle } from '../parts/layout.tsx'
 import { SignerDialog } from '../parts/signer-dialog.tsx'
 import { type Chain, ChainContext, type ChainFacts, loadFacts } from '../state/chain.ts'
 import { type Language, useText } from '../state/language.ts'
+import { LateOutcomes } from '../state/late-outcomes.tsx'
 import { firstGroup } from '../state/names.ts'
 import { useRoute } from '../state/route.ts'
 import { useSession } from '../state/session.ts'
@@ -87,6 +88,7 @@ function Frame(props: FrameProps) {
           <Loading error={error ?? props.error} isQuiet />
           {isMissing && <PageTitle title={t('noSuchGroup', { name: route.group })} />}
           {!isMissing && height >= 0 && <CurrentPage route={route} />}
+          <LateOutcomes />
         </main>
         <SignerDialog />
       </SignerProvider>

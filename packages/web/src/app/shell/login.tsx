@@ -2,6 +2,7 @@ import { useEffect, useState } from 'preact/hooks'
 import type { SessionAnswer } from '../../server/login.ts'
 import { askServer, memberOf } from '../net/server.ts'
 import { Button } from '../parts/buttons.tsx'
+import { EntryTitle, type LanguageProps } from '../parts/entry-title.tsx'
 import { Form, type FormValues, InputField } from '../parts/form.tsx'
 import { Field } from '../parts/layout.tsx'
 import { type TextName, useText } from '../state/language.ts'
@@ -24,11 +25,13 @@ function failureInAddress(): TextName | undefined {
 }
 
 /** Offers the company login, asks for a name and password, or explains the link. */
-export function LoginPage(props: {
-  readonly offer: SessionAnswer
-  readonly isRefused: boolean
-  readonly onOpen: () => void
-}) {
+export function LoginPage(
+  props: LanguageProps & {
+    readonly offer: SessionAnswer
+    readonly isRefused: boolean
+    readonly onOpen: () => void
+  },
+) {
   const t = useText()
   const { offer, isRefused, onOpen } = props
   const { hasPasswords, oidcUrl } = offer
@@ -46,7 +49,7 @@ export function LoginPage(props: {
   }
   return (
     <main class="login panel">
-      <h1>bcos-ts</h1>
+      <EntryTitle onLanguage={props.onLanguage} />
       {reason !== undefined && (
         <p class="notice bad" role="alert">
           {t(reason)}

@@ -4,6 +4,7 @@ import { useEffect, useState } from 'preact/hooks'
 import type { SetupState } from '../../server/setup.ts'
 import { askServer, memberOf } from '../net/server.ts'
 import { Button } from '../parts/buttons.tsx'
+import { EntryTitle, type LanguageProps } from '../parts/entry-title.tsx'
 import { Form, type FormValues, InputField, SelectField } from '../parts/form.tsx'
 import { InvitationText } from '../parts/invitations.tsx'
 import { Field, Loading } from '../parts/layout.tsx'
@@ -14,7 +15,7 @@ const OK = 200
 const REFRESH_MS = 1000
 
 /** The first page of a console without a node: creates an alliance, or joins one with an invitation. */
-export function SetupPage({ onEnd }: { readonly onEnd: () => void }) {
+export function SetupPage({ onEnd, onLanguage }: LanguageProps & { readonly onEnd: () => void }) {
   const [refusal, setRefusal] = useState('')
   const { value, error, reload } = useRepeatedAnswer(() => askServer('setup'), [], REFRESH_MS)
   const state: Partial<SetupState> = recordOf(value?.body)
@@ -33,7 +34,7 @@ export function SetupPage({ onEnd }: { readonly onEnd: () => void }) {
   }
   return (
     <main class="login panel">
-      <h1>bcos-ts</h1>
+      <EntryTitle onLanguage={onLanguage} />
       <Loading error={error} isQuiet={value !== undefined} />
       {problem !== '' && (
         <p class="notice bad" role="alert">
@@ -41,7 +42,8 @@ export function SetupPage({ onEnd }: { readonly onEnd: () => void }) {
         </p>
       )}
       <Recovery recovery={recovery} />
-      {stage === 'new' && <SetupForms start={start} />}
+      {/* A refusal can come after the work has begun, and the forms must still have their entries then. */}
+      {stage !== 'member' && <SetupForms start={start} isHidden={stage !== 'new'} />}
       {stage === 'working' && <Progress {...{ phrase, digits }} />}
       {stage === 'member' && !isDone && <Invitations {...{ invitations, onEnd }} />}
     </main>
@@ -70,11 +72,9 @@ function Invitations(props: {
         <InvitationText key={one.name} invitation={one} />
       ))}
       {props.invitations.length > 0 && <p>{t('afterInvitations')}</p>}
-      <Button
-        text={t('toConsole')}
-        class="main"
-        onClick={() => askServer('setup', { kind: 'done' }).then(props.onEnd)}
-      />
+      <Form class="stack" onSend={() => askServer('setup', { kind: 'done' }).then(props.onEnd)}>
+        <Button text={t('toConsole')} class="main" />
+      </Form>
     </div>
   )
 }
@@ -97,13 +97,19 @@ function Progress({ phrase = '', digits = '' }: Pick<SetupState, 'phrase' | 'dig
   )
 }
 
-function SetupForms({ start }: { readonly start: (request: object) => Promise<void> }) {
+function SetupForms({
+  start,
+  isHidden,
+}: {
+  readonly start: (request: object) => Promise<void>
+  readonly isHidden: boolean
+}) {
   const t = useText()
   const create = ({ fields: { suite, ...fields } }: FormValues): Promise<void> =>
     start({ kind: 'create', ...fields, isGuomi: suite === 'guomi' })
   const join = ({ fields }: FormValues): Promise<void> => start({ kind: 'join', ...fields })
   return (
-    <>
+    <div class="setup-forms" hidden={isHidden}>
       <SetupForm title={t('createAlliance')} button={t('create')} onSend={create}>
         <InputField label={t('organisation')} name="name" required autoComplete="organization" />
         <InputField label={t('allianceName')} name="title" required />
@@ -123,7 +129,7 @@ function SetupForms({ start }: { readonly start: (request: object) => Promise<vo
           <textarea name="invitation" rows={4} required />
         </Field>
       </SetupForm>
-    </>
+    </div>
   )
 }
 

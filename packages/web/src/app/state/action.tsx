@@ -6,16 +6,22 @@ import {
   Transaction,
 } from '@bcos-ts/protocol/internal'
 import { acceptOwner, isOutcomeUnknown, type SigningAccount } from '@bcos-ts/sdk'
-import { useState } from 'preact/hooks'
+import { useLayoutEffect, useRef, useState } from 'preact/hooks'
 import { alliance } from '../net/alliance.ts'
+import { TaskButton } from '../parts/buttons.tsx'
 import { useChain } from './chain.ts'
 import { useText } from './language.ts'
+import { placeOfUser, removeLate, useIsShown, useShowLate } from './late-outcomes.tsx'
 import { useHasRole } from './role.tsx'
-import { useSigner } from './signer.tsx'
+import { isStored, useSigner } from './signer.tsx'
 
 export interface Outcome {
   readonly isGood: boolean
   readonly text: string
+  /** Replaces `text` for a user who has left, and so misses what the page itself shows. */
+  readonly lateText?: string
+  /** The work has replaced its own form by what shows its success, so nobody has left. */
+  readonly isEvident?: boolean
   /** After an unknown outcome: sends a replacement with the same nonce. */
   readonly again?: () => Promise<void>
 }
@@ -23,7 +29,7 @@ export interface Outcome {
 export interface Task {
   readonly isBusy: boolean
   readonly outcome: Outcome | undefined
-  /** `work` returns what to show, unless that is only "Done". */
+  /** `work` returns what to show, unless that is only "Done". While one runs, another is not started. */
   readonly run: (work: () => Promise<Outcome | void>) => Promise<void>
   clear(): void
 }
@@ -33,33 +39,78 @@ export interface Action extends Omit<Task, 'run'> {
   run(work: (account: SigningAccount) => Promise<Outcome>): Promise<void>
 }
 
-/** One change at a time, with its outcome. Errors are outcomes too. */
+let tasks = 0
+
+/**
+ * One change at a time, with its outcome. Errors are outcomes too. If the user leaves the dialog or the page meanwhile,
+ * `LateOutcomes` shows it.
+ */
 export function useTask(): Task {
+  return useTaskAt(placeOfUser)
+}
+
+function useTaskAt(placeOf: () => string): Task {
   const t = useText()
   const [isBusy, setBusy] = useState(false)
   const [outcome, setOutcome] = useState<Outcome>()
+  const [id] = useState(() => `task ${++tasks}`)
+  const [isShown, showLate] = [useIsShown(), useShowLate()]
+  /** Where the running work was started. Unlike `isBusy`, it is set before the next click. */
+  const running = useRef<string>(undefined)
+  const showIfLeft = (end?: Outcome): void => {
+    if (isShown() || running.current === undefined) return
+    const content =
+      end === undefined ? (
+        <p class="empty">{t('stillRunning')}</p>
+      ) : (
+        <OutcomeParts outcome={{ ...end, text: end.lateText ?? end.text }} />
+      )
+    showLate(id, { subject: running.current, content })
+  }
+  useLayoutEffect(() => () => showIfLeft(), [])
   return {
     isBusy,
     outcome,
     clear: () => setOutcome(undefined),
     run: async (work) => {
+      if (running.current !== undefined) return
+      running.current = placeOf()
       setBusy(true)
       setOutcome(undefined)
+      showIfLeft()
+      let end: Outcome
       try {
-        setOutcome((await work()) ?? { isGood: true, text: t('done') })
+        end = (await work()) ?? { isGood: true, text: t('done') }
       } catch (error) {
-        setOutcome({ isGood: false, text: messageOf(error) })
-      } finally {
-        setBusy(false)
+        end = { isGood: false, text: messageOf(error) }
       }
+      if (end.isEvident === true) removeLate(id)
+      else showIfLeft(end)
+      running.current = undefined
+      setOutcome(end)
+      setBusy(false)
     },
+  }
+}
+
+/** A closed or reloaded tab could not tell the outcome of a transaction, so the browser asks first. */
+async function keepingTab<T>(work: () => Promise<T>): Promise<T> {
+  const end = new AbortController()
+  addEventListener('beforeunload', (event) => event.preventDefault(), { signal: end.signal })
+  try {
+    return await work()
+  } finally {
+    end.abort()
   }
 }
 
 /** A task that the user signs with a key of this browser. */
 export function useAction(): Action {
   const signer = useSigner()
-  const task = useTask()
+  // The dialog of the key takes the focus before the task begins.
+  const place = useRef('')
+  const task = useTaskAt(() => place.current)
+  const isShown = useIsShown()
   const t = useText()
   const { client, hasAlliance, groupId: group } = useChain()
   const mayVote = useHasRole('administrator') && hasAlliance
@@ -83,19 +134,40 @@ export function useAction(): Action {
       return {
         isGood: false,
         text: t(isRefused ? 'outcomeRefused' : 'outcomeUnknown', { hash: details.hash, cause }),
-        again: () => task.run(() => settled(account, replace(account, raw))),
+        again: () => sendAgain(account.address, raw),
       }
     })
+  /** Long work signs several times, and the key can be removed meanwhile. */
+  const whileStored = (account: SigningAccount): SigningAccount => ({
+    ...account,
+    sign: async (fields) => {
+      if (!isStored(account)) throw new Error(t('keyRemoved'))
+      return account.sign(fields)
+    },
+  })
+  const sendAgain = async (address: string, raw: Uint8Array): Promise<void> => {
+    const account = await signer.request()
+    if (account === undefined) return
+    await task.run(async () => {
+      if (account.address === address)
+        return keepingTab(() => settled(account, replace(whileStored(account), raw)))
+      const text = t('sameKeyNeeded', { address: `0x${address}` })
+      return { isGood: false, text, again: () => sendAgain(address, raw) }
+    })
+  }
   return {
     ...task,
     run: async (work) => {
+      place.current = placeOfUser()
       const account = await signer.request()
-      if (account === undefined) return
-      await task.run(async () => {
-        // After a failure the chain decides and gives its reason. Another member may have registered the account.
-        if (hasAlliance) await register(account).catch(() => {})
-        return settled(account, work(mayVote ? withAgentVotes(account) : account))
-      })
+      if (account === undefined || !isShown()) return
+      await task.run(() =>
+        keepingTab(async () => {
+          // After a failure the chain decides and gives its reason. Another member may have registered the account.
+          if (hasAlliance) await register(whileStored(account)).catch(() => {})
+          return settled(account, work(whileStored(mayVote ? withAgentVotes(account) : account)))
+        }),
+      )
     },
   }
 }
@@ -137,6 +209,18 @@ function OutcomeNotice({ outcome }: Pick<Task, 'outcome'>) {
   return outcome && <p class={`notice ${outcome.isGood ? 'good' : 'bad'}`}>{outcome.text}</p>
 }
 
+function OutcomeParts({ outcome }: Pick<Task, 'outcome'>) {
+  const t = useText()
+  return (
+    <>
+      <OutcomeNotice outcome={outcome} />
+      {outcome?.again !== undefined && (
+        <TaskButton task={{}} text={t('sendAgainSafely')} onClick={outcome.again} />
+      )}
+    </>
+  )
+}
+
 /** A place that screen readers read when something appears in it. */
 export function OutcomeText({ action }: { readonly action: Pick<Task, 'isBusy' | 'outcome'> }) {
   const t = useText()
@@ -144,12 +228,7 @@ export function OutcomeText({ action }: { readonly action: Pick<Task, 'isBusy' |
   return (
     <div role="status" class="outcome">
       {isBusy && <p class="empty">{t('waitingForBlock')}</p>}
-      <OutcomeNotice outcome={outcome} />
-      {outcome?.again !== undefined && (
-        <button type="button" onClick={() => void outcome.again?.()}>
-          {t('sendAgainSafely')}
-        </button>
-      )}
+      <OutcomeParts outcome={outcome} />
     </div>
   )
 }

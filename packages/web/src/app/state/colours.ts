@@ -3,7 +3,7 @@
  * @module
  */
 import { type Chain, ownerOfNode } from './chain.ts'
-import { isText, readStored, store } from './storage.ts'
+import { changeStoredList, isText, readStoredList } from './storage.ts'
 
 const DEGREES = 360
 const FIRST_HUE = 185
@@ -11,14 +11,14 @@ const FIRST_HUE = 185
 const GOLDEN_ANGLE = 137.5
 const KEPT_MAX = 500
 
-const isNames = (value: unknown): value is string[] =>
-  Array.isArray(value) && value.length <= KEPT_MAX && value.every(isText)
-const seen = readStored('colours', isNames) ?? []
+let seen = readStoredList('colours', isText)
 
 export function memberColour(name: string): string {
   if (!seen.includes(name)) {
-    seen.push(name)
-    store('colours', seen)
+    changeStoredList('colours', isText, (stored) => {
+      seen = [...new Set([...stored, ...seen, name])]
+      return seen.slice(0, KEPT_MAX)
+    })
   }
   const place = seen.indexOf(name)
   const hue = Math.round(FIRST_HUE + place * GOLDEN_ANGLE) % DEGREES

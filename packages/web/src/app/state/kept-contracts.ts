@@ -5,7 +5,7 @@
 import { recordOf } from '@bcos-ts/common/internal'
 import type { AnyAbi } from '@bcos-ts/sdk'
 import type { Chain } from './chain.ts'
-import { readStoredList, store } from './storage.ts'
+import { changeStoredList, readStoredList, useStored, watchStored } from './storage.ts'
 
 const KEPT_MAX = 200
 
@@ -24,6 +24,7 @@ function placeOf({ groupId, version }: ChainKey): string {
 
 /** Lists ask for every row, and reading the storage is slow. */
 const read = new Map<string, readonly KeptContract[]>()
+watchStored('contracts:', () => read.clear())
 
 /** Newest first. */
 export function keptContracts(place: ChainKey): readonly KeptContract[] {
@@ -33,21 +34,26 @@ export function keptContracts(place: ChainKey): readonly KeptContract[] {
   return known
 }
 
-function write(place: ChainKey, contracts: readonly KeptContract[]): void {
-  read.set(placeOf(place), contracts)
-  store(placeOf(place), contracts)
+/** Follows the changes of all tabs. */
+export function useKeptContracts(place: ChainKey): readonly KeptContract[] {
+  return useStored(placeOf(place), () => keptContracts(place))
+}
+
+/** Without `contract`, it only removes the address. */
+function replace(place: ChainKey, address: string, contract?: KeptContract): void {
+  const change = (before: readonly KeptContract[]): readonly KeptContract[] =>
+    [contract ?? [], before.filter((one) => one.address !== address)].flat().slice(0, KEPT_MAX)
+  const shown = keptContracts(place)
+  // What the browser refuses to store is still known in this tab.
+  if (!changeStoredList(placeOf(place), isContract, change)) read.set(placeOf(place), change(shown))
 }
 
 export function keepContract(place: ChainKey, contract: KeptContract): void {
-  const others = keptContracts(place).filter(({ address }) => address !== contract.address)
-  write(place, [contract, ...others].slice(0, KEPT_MAX))
+  replace(place, contract.address, contract)
 }
 
 export function forgetContract(place: ChainKey, address: string): void {
-  write(
-    place,
-    keptContracts(place).filter((one) => one.address !== address),
-  )
+  replace(place, address)
 }
 
 function isContract(value: unknown): value is KeptContract {

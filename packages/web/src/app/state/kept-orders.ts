@@ -4,7 +4,7 @@
  */
 import { recordOf, toHex } from '@bcos-ts/common/internal'
 import type { Draft, Order } from '../net/orders.ts'
-import { forget, readStored, store, storedNames } from './storage.ts'
+import { forget, readStored, store, storedNames, useStored } from './storage.ts'
 
 const KEY_BYTES = 16
 
@@ -17,23 +17,51 @@ const isOrder = (value: unknown): value is Order => typeof recordOf(value)['key'
 const requestOf = ({ path, body, upload }: Draft): string =>
   JSON.stringify([path, body, upload?.name, upload?.to])
 
+/** The kept order, with the file that only the new draft has. */
+export const enteredAgain = (kept: Order, { upload }: Draft): Order => ({
+  ...kept,
+  ...(upload && { upload }),
+  isEnteredAgain: true,
+})
+
+/** The same request as a new order, which takes effect in addition. */
+export const secondOf = ({ kind, terms, path, body, upload, confirmedMs }: Order): Order => ({
+  kind,
+  terms,
+  path,
+  ...(body && { body }),
+  ...(upload && { upload }),
+  key: newKey(),
+  firstMs: confirmedMs,
+})
+
 /** Each order is an entry of its own, so two tabs cannot overwrite each other. */
 export class KeptOrders {
-  readonly #prefix: string
+  readonly prefix: string
 
   /** `owner` names the node, the group and the user. */
   constructor(owner: readonly (string | number)[]) {
-    this.#prefix = `order:${JSON.stringify(owner)}:`
+    this.prefix = `order:${JSON.stringify(owner)}:`
   }
 
   all(): readonly Order[] {
-    return storedNames(this.#prefix).flatMap((name) => readStored(name, isOrder) ?? [])
+    return storedNames(this.prefix).flatMap((name) => readStored(name, isOrder) ?? [])
+  }
+
+  /** The newest other order with the same request. */
+  twinOf(order: Order): Order | undefined {
+    return this.all()
+      .filter((one) => one.key !== order.key && requestOf(one) === requestOf(order))
+      .filter(({ confirmedMs = 0 }) => confirmedMs > (order.firstMs ?? -1))
+      .toSorted((a, b) => (a.confirmedMs ?? 0) - (b.confirmedMs ?? 0))
+      .at(-1)
   }
 
   /** A user who enters an unsettled request again gets its key, and so cannot pay twice. */
   orderFor(draft: Draft): Order {
-    const same = this.all().find((one) => requestOf(one) === requestOf(draft))
-    return { key: newKey(), ...same, ...draft }
+    const order = { ...draft, key: newKey() }
+    const twin = this.twinOf(order)
+    return twin === undefined ? order : enteredAgain(twin, draft)
   }
 
   /** Returns `false` if the browser keeps nothing. */
@@ -41,10 +69,17 @@ export class KeptOrders {
     // A decision cannot count twice, and the list of operations shows whether it has arrived.
     if (order.decision !== undefined) return true
     const upload = order.upload && { ...order.upload, file: undefined }
-    return store(this.#prefix + order.key, { ...order, upload })
+    return store(this.prefix + order.key, { ...order, upload, isEnteredAgain: undefined })
   }
 
-  drop({ key }: Order): void {
-    forget(this.#prefix + key)
+  /** It stays if another tab has confirmed it again since, because that attempt has its own outcome. */
+  drop({ key, confirmedMs }: Order): void {
+    const name = this.prefix + key
+    if (readStored(name, isOrder)?.confirmedMs === confirmedMs) forget(name)
   }
+}
+
+/** Follows the changes of all tabs. */
+export function useOrdersOf(kept: KeptOrders): readonly Order[] {
+  return useStored(kept.prefix, () => kept.all())
 }

@@ -4,7 +4,7 @@
  */
 import { fromHex, recordOf, toHex } from '@bcos-ts/common/internal'
 import type { SuiteName } from '@bcos-ts/crypto'
-import { readStoredList, store } from './storage.ts'
+import { changeStoredList, readStoredList, useStored } from './storage.ts'
 
 const STORED = 'keys'
 const ROUNDS = 600_000
@@ -29,16 +29,21 @@ export function storedKeys(suite: SuiteName): readonly StoredKey[] {
   return allKeys().filter((key) => key.suite === suite)
 }
 
+/** Follows the changes of all tabs. */
+export function useStoredKeys(suite: SuiteName): readonly StoredKey[] {
+  return useStored(STORED, allKeys).filter((key) => key.suite === suite)
+}
+
 export function storeKey(key: StoredKey): boolean {
-  return store(STORED, [...keysBeside(key), key])
+  return changeStoredList(STORED, isKey, (keys) => [...keysBeside(key, keys), key])
 }
 
 export function removeKey(key: StoredKey): void {
-  store(STORED, keysBeside(key))
+  changeStoredList(STORED, isKey, (keys) => keysBeside(key, keys))
 }
 
-const keysBeside = ({ address, suite }: StoredKey): readonly StoredKey[] =>
-  allKeys().filter((one) => one.address !== address || one.suite !== suite)
+const keysBeside = ({ address, suite }: StoredKey, keys: readonly StoredKey[]) =>
+  keys.filter((one) => one.address !== address || one.suite !== suite)
 
 export async function sealKey(
   secretKey: Uint8Array,

@@ -1,6 +1,7 @@
 import { createContext } from 'preact'
 import { useContext } from 'preact/hooks'
 import { ACCESS_TEXTS } from '../texts/access.ts'
+import { ACTION_TEXTS } from '../texts/actions.ts'
 import { ALLIANCE_TEXTS } from '../texts/alliance.ts'
 import { AUDIT_TEXTS } from '../texts/audit.ts'
 import { COMMON_TEXTS } from '../texts/common.ts'
@@ -17,6 +18,7 @@ const TEXTS = {
   ...COMMON_TEXTS,
   ...HIDDEN_TEXTS,
   ...ACCESS_TEXTS,
+  ...ACTION_TEXTS,
   ...ALLIANCE_TEXTS,
   ...AUDIT_TEXTS,
   ...CONTRACT_TEXTS,

@@ -2,6 +2,7 @@ import { type Account, accountOf, type SigningAccount } from '@bcos-ts/sdk'
 import { type ComponentChildren, createContext } from 'preact'
 import { useContext, useEffect, useMemo, useRef, useState } from 'preact/hooks'
 import { useChain } from './chain.ts'
+import { storedKeys, useStoredKeys } from './keys.ts'
 
 /** The opened key, kept in memory only. */
 export interface Signer {
@@ -25,22 +26,33 @@ export function useSigner(): Signer {
   return signer
 }
 
+/** A key signs only while this browser stores it. Any tab can remove it. */
+export const isStored = ({ address, suite }: SigningAccount): boolean =>
+  storedKeys(suite.name).some((key) => key.address === address)
+
 export function SignerProvider({ children }: { readonly children: ComponentChildren }) {
   const { suite } = useChain()
-  const [account, setAccount] = useState<Account>()
+  const [opened, setOpened] = useState<Account>()
+  const account = useStoredKeys(suite.name).some(({ address }) => address === opened?.address)
+    ? opened
+    : undefined
   const [isAsking, setAsking] = useState(false)
   const answer = useRef<(account: Account | undefined) => void>(undefined)
-  const signer = useMemo<Signer>(() => {
-    const finish = (next: Account | undefined): void => {
-      setAsking(false)
-      answer.current?.(next)
-      answer.current = undefined
-    }
-    return {
+  // An outcome that offers to send again outlives the page that has asked for the key.
+  const latest = useRef(account)
+  latest.current = account
+  const finish = (next?: Account): void => {
+    setAsking(false)
+    answer.current?.(next)
+    answer.current = undefined
+  }
+  const signer = useMemo<Signer>(
+    () => ({
       account,
       isAsking,
       request: () => {
-        if (account !== undefined) return Promise.resolve(account)
+        if (latest.current !== undefined) return Promise.resolve(latest.current)
+        finish()
         setAsking(true)
         return new Promise((resolve) => {
           answer.current = resolve
@@ -48,17 +60,25 @@ export function SignerProvider({ children }: { readonly children: ComponentChild
       },
       open: (secretKey) => {
         const next = accountOf(secretKey, suite)
-        setAccount(next)
+        setOpened(next)
         finish(next)
       },
-      decline: () => finish(undefined),
-      lock: () => setAccount(undefined),
-    }
-  }, [account, isAsking, suite])
+      decline: () => finish(),
+      lock: () => setOpened(undefined),
+    }),
+    [account, isAsking, suite],
+  )
   useEffect(() => {
-    const timer = setTimeout(() => setAccount(undefined), LOCK_MS)
+    // A removed key also leaves the memory.
+    const timer = setTimeout(() => setOpened(undefined), account === opened ? LOCK_MS : 0)
     return () => clearTimeout(timer)
-  }, [account])
+  }, [account, opened])
+  useEffect(() => {
+    // A passphrase must not send what another page has asked for.
+    const decline = (): void => finish()
+    addEventListener('hashchange', decline)
+    return () => removeEventListener('hashchange', decline)
+  }, [])
   return <SignerContext.Provider value={signer}>{children}</SignerContext.Provider>
 }
 

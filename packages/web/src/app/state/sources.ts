@@ -1,15 +1,35 @@
-import { isText, readStoredList, store } from './storage.ts'
+import { changeStoredList, isText, readStoredList, useStored } from './storage.ts'
 
 const STORED = 'sources'
 
-/** Solidity files of this browser, by name. */
-export function storedSources(): ReadonlyMap<string, string> {
-  const files = readStoredList(STORED, isFile)
-  return new Map(files.length === 0 ? EXAMPLES : files)
+/** New texts by the names of their files. `undefined` removes a file. */
+export type SourceEdits = Iterable<readonly [name: string, text: string | undefined]>
+
+/** What the browser has refused to store. It lasts as long as this tab. */
+const unsaved = new Map<string, string | undefined>()
+
+function withUnsaved(stored: readonly SourceFile[]): ReadonlyMap<string, string> {
+  const files = new Map(stored.length === 0 ? EXAMPLES : stored)
+  for (const [name, text] of unsaved) {
+    if (text === undefined) files.delete(name)
+    else files.set(name, text)
+  }
+  return files
 }
 
-export function storeSources(files: ReadonlyMap<string, string>): boolean {
-  return store(STORED, [...files])
+/** Solidity files of this browser, by name. */
+export const storedSources = (): ReadonlyMap<string, string> =>
+  withUnsaved(readStoredList(STORED, isFile))
+
+/** Follows the changes of all tabs. */
+export const useSources = (): ReadonlyMap<string, string> => useStored(STORED, storedSources)
+
+/** Leaves all other files as they are. Returns `false` when the browser does not keep it. */
+export function editSources(edits: SourceEdits): boolean {
+  for (const [name, text] of edits) unsaved.set(name, text)
+  const isKept = changeStoredList(STORED, isFile, (stored) => [...withUnsaved(stored)])
+  if (isKept) unsaved.clear()
+  return isKept
 }
 
 type SourceFile = readonly [name: string, text: string]

@@ -1,6 +1,6 @@
 import type { ComponentChildren } from 'preact'
 import { useId, useLayoutEffect, useRef, useState } from 'preact/hooks'
-import { Button } from '../buttons.tsx'
+import { Button, isRepeatedClick } from '../buttons.tsx'
 
 /** A modal dialog. Its heading gets the focus, so a key that is still pressed confirms nothing. */
 export function Dialog(props: {
@@ -25,7 +25,8 @@ export function Dialog(props: {
       onClose={props.onClose}
       onClickCapture={(event) => {
         // The second click of a double click would hit a button that the user has not seen yet.
-        if (isPlain || event.detail < 2 || !(event.target instanceof HTMLButtonElement)) return
+        if (isPlain || !isRepeatedClick(event) || !(event.target instanceof HTMLButtonElement))
+          return
         event.preventDefault()
         event.stopPropagation()
       }}

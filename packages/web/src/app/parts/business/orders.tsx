@@ -5,7 +5,7 @@
 import { systemClock } from '@bcos-ts/common'
 import { sleep, systemTimers } from '@bcos-ts/common/internal'
 import type { ComponentChildren } from 'preact'
-import { useEffect, useMemo, useRef, useState } from 'preact/hooks'
+import { useEffect, useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks'
 import {
   awaitOperation,
   type Draft,
@@ -15,8 +15,9 @@ import {
   type OrderProgress,
 } from '../../net/orders.ts'
 import { useChain } from '../../state/chain.ts'
-import { KeptOrders } from '../../state/kept-orders.ts'
-import { useText } from '../../state/language.ts'
+import { enteredAgain, KeptOrders, secondOf, useOrdersOf } from '../../state/kept-orders.ts'
+import { useFormats, useText } from '../../state/language.ts'
+import { removeLate, useLateOutcomes, useShowLate } from '../../state/late-outcomes.tsx'
 import { ChangesContext } from '../../state/service.ts'
 import { useSession } from '../../state/session.ts'
 import { Button } from '../buttons.tsx'
@@ -39,8 +40,12 @@ export function Orders(props: {
 }) {
   const words = useWords()
   const [{ groupId, nodes }, { user }] = [useChain(), useSession()]
-  const kept = useMemo(() => new KeptOrders([nodes[0]?.nodeId ?? '', groupId, user]), [])
-  const [order, setOrder] = useState<Order | undefined>(() => kept.all()[0])
+  const nodeId = nodes[0]?.nodeId ?? ''
+  const kept = useMemo(() => new KeptOrders([nodeId, groupId, user]), [nodeId, groupId, user])
+  const late = useLateOutcomes()
+  // An outcome that has arrived after its dialog was closed is shown with the other late ones.
+  const unsettled = useOrdersOf(kept).filter(({ key }) => late.get(key)?.onSeen === undefined)
+  const [order, setOrder] = useState<Order | undefined>(unsettled[0])
   const [changes, setChanges] = useState(0)
   const confirm = (draft: Draft): void => setOrder(kept.orderFor(draft))
   return (
@@ -48,7 +53,7 @@ export function Orders(props: {
       <ChangesContext.Provider value={changes}>
         {props.title}
         {order === undefined &&
-          kept.all().map((one) => (
+          unsettled.map((one) => (
             <p key={one.key} class="notice warning with-button">
               <span>{words.b('orderUnsettled', { what: operationText(words, one) })}</span>
               <Button text={words.b('orderCheck')} onClick={() => setOrder(one)} />
@@ -60,7 +65,7 @@ export function Orders(props: {
             key={order.key}
             {...{ order, kept }}
             onChange={() => setChanges((before) => before + 1)}
-            onClose={() => setOrder(undefined)}
+            onOrder={setOrder}
           />
         )}
       </ChangesContext.Provider>
@@ -72,30 +77,46 @@ interface DialogProps {
   readonly order: Order
   readonly kept: KeptOrders
   readonly onChange: () => void
-  readonly onClose: () => void
+  /** Shows another order instead, or none. */
+  readonly onOrder: (order: Order | undefined) => void
 }
 
 type Stage = OrderProgress | 'asking' | 'sending' | 'notArrived' | 'notKept'
 
+/** The orders whose dialog is open in this tab. */
+const shownKeys = new Set<string>()
+
 const pause = (): Promise<void> => sleep(systemTimers, PAUSE_MS)
 
-/** Repeats the order while its dialog is open. */
-function useStage({ order, kept, onChange }: DialogProps): readonly [Stage, () => void] {
+/** Repeats the order while its dialog is open. `last` is the order as it was last confirmed. */
+function useStage({ order, kept, onChange, onOrder }: DialogProps) {
   const { groupId } = useChain()
+  const [words, showLate] = [useWords(), useShowLate()]
   const [stage, setStage] = useState<Stage>(order.confirmedMs === undefined ? 'asking' : 'sending')
   const life = useRef({ isOpen: true, isBusy: false, wasSent: order.confirmedMs !== undefined })
+  const last = useRef(order)
+  const showAfterClosing = (sent: Order, progress: OrderProgress, isFirst: boolean): void => {
+    if (shownKeys.has(sent.key) || (!isFirst && progress.outcome === 'unknown')) return
+    showLate(sent.key, {
+      subject: operationText(words, sent),
+      content: <OutcomeNotice stage={progress} order={sent} />,
+      ...(progress.outcome !== 'unknown' && { onSeen: () => kept.drop(sent) }),
+    })
+  }
   const settle = async (sent: Order): Promise<void> => {
     const now = life.current
     now.isBusy = true
     let progress: OrderProgress | undefined
     while (now.isOpen && (progress?.outcome ?? 'unknown') === 'unknown') {
-      if (progress !== undefined) await pause()
+      const isFirst = progress === undefined
+      if (!isFirst) await pause()
       if (!now.isOpen) return
       progress = await (progress?.operation === undefined
         ? sendOrder(groupId, sent, now.wasSent)
         : awaitOperation(groupId, progress.operation))
       now.wasSent = true
       setStage(progress)
+      showAfterClosing(sent, progress, isFirst)
     }
     now.isBusy = false
     // A reload must not send again what the user knows as not done.
@@ -104,8 +125,13 @@ function useStage({ order, kept, onChange }: DialogProps): readonly [Stage, () =
   }
   const send = (): void => {
     if (life.current.isBusy) return
-    const sent = { ...order, confirmedMs: systemClock.nowMs(), isRetry: typeof stage === 'object' }
+    // Another tab may have sent the same while this dialog was waiting.
+    const twin = kept.twinOf(order)
+    if (twin !== undefined) return onOrder(enteredAgain(twin, order))
+    const isRetry = typeof stage === 'object'
+    const sent = { ...order, confirmedMs: systemClock.nowMs(), isRetry, isEnteredAgain: false }
     if (!kept.keep(sent)) return setStage('notKept')
+    last.current = sent
     setStage('sending')
     void settle(sent)
   }
@@ -120,38 +146,59 @@ function useStage({ order, kept, onChange }: DialogProps): readonly [Stage, () =
     }
     return known === undefined ? setStage('notArrived') : settle({ ...order, isRetry: false })
   }
-  useEffect(() => {
+  useLayoutEffect(() => {
+    shownKeys.add(order.key)
+    removeLate(order.key)
     if (order.confirmedMs !== undefined) void resume(order.confirmedMs)
-    return () => void (life.current.isOpen = false)
+    return () => {
+      shownKeys.delete(order.key)
+      life.current.isOpen = false
+    }
   }, [])
-  return [stage, send]
+  return { stage, send, last }
+}
+
+/** Says which earlier request the dialog is about, so that its outcome is not taken for that of a new one. */
+function EarlierNotice({ order: { confirmedMs, firstMs } }: Pick<DialogProps, 'order'>) {
+  const [t, { time }] = [useText(), useFormats()]
+  if (confirmedMs !== undefined)
+    return <p class="notice warning">{t('orderEarlier', { time: time(confirmedMs) })}</p>
+  if (firstMs === undefined) return null
+  return <p class="notice warning">{t('orderSecond', { time: time(firstMs) })}</p>
 }
 
 function OrderDialog(props: DialogProps) {
-  const { order, kept } = props
+  const { order, kept, onOrder } = props
   const [t, words] = [useText(), useWords()]
   const { b } = words
-  const [stage, send] = useStage(props)
+  const { stage, send, last } = useStage(props)
   const outcome = typeof stage === 'object' ? stage.outcome : stage
   const isSettled = outcome !== 'sending' && outcome !== 'unknown'
   const isSeen = useRef(false)
   isSeen.current = isSettled && outcome !== 'asking'
   // The user leaves the outcome by closing the dialog or by following its link. A reload keeps it.
-  useEffect(() => () => (isSeen.current ? kept.drop(order) : undefined), [])
+  useEffect(
+    () => () => (isSeen.current && !document.hidden ? kept.drop(last.current) : undefined),
+    [],
+  )
   const close = (): void => {
-    if (isSeen.current) kept.drop(order)
-    props.onClose()
+    if (isSeen.current) kept.drop(last.current)
+    onOrder(undefined)
   }
   const refusal = typeof stage === 'object' && outcome === 'never' ? stage.cause : undefined
+  const mayRepeat =
+    last.current.isEnteredAgain === true && (outcome === 'done' || outcome === 'waiting')
   const button = buttonOf(order, stage)
   return (
     <Dialog title={operationText(words, order, words.exactParty)} onClose={close}>
       <TermsList {...order} />
+      {last.current === order && <EarlierNotice order={order} />}
       <div role="status" class="outcome">
-        {stage !== 'asking' && <OutcomeNotice stage={stage} kind={order.kind} />}
+        {stage !== 'asking' && <OutcomeNotice stage={stage} order={last.current} />}
       </div>
       <div class="row">
         {button !== undefined && <Button text={b(button)} class="main" onClick={send} />}
+        {mayRepeat && <Button text={t('orderOnceMore')} onClick={() => onOrder(secondOf(order))} />}
         {refusal !== undefined &&
           waysOn(order, refusal).map(({ text, draft, isMain }) => (
             <DraftButton text={b(text)} key={text} {...{ draft, isMain }} />
@@ -182,20 +229,37 @@ const AFTER_DONE: Partial<Record<Order['kind'], 'allowed' | 'ordered'>> = {
 }
 const TONES = { done: 'good', waiting: 'warning', unknown: 'warning', never: 'bad' } as const
 
+function OutcomeWords(props: Pick<DialogProps, 'order'> & { readonly progress: OrderProgress }) {
+  const [t, { b }] = [useText(), useWords()]
+  const [{ kind, isEnteredAgain }, { outcome, isFileLost }] = [props.order, props.progress]
+  const after = (outcome === 'done' && AFTER_DONE[kind]) || outcome
+  const [verdict, meaning] =
+    isEnteredAgain === true && outcome === 'done'
+      ? [t('orderWasDone'), t('orderNothingMore')]
+      : [
+          b(after === 'ordered' ? 'order_ordered' : `order_${outcome}`),
+          b(isFileLost === true ? 'fileLost' : `after_${after}`),
+        ]
+  return (
+    <>
+      <strong>{verdict}</strong> {meaning}
+    </>
+  )
+}
+
 function OutcomeNotice({
   stage,
-  kind,
-}: Pick<Order, 'kind'> & { readonly stage: Exclude<Stage, 'asking'> }) {
+  order,
+}: Pick<DialogProps, 'order'> & { readonly stage: Exclude<Stage, 'asking'> }) {
   const { b } = useWords()
   if (stage === 'sending') return <p class="notice">{b('orderSending')}</p>
   if (typeof stage === 'string') return <p class="notice warning">{b(`order_${stage}`)}</p>
-  const { outcome, operation, cause, isFileLost } = stage
+  const { outcome, operation, cause } = stage
   if (operation?.state === 'declined') return <p class="notice">{b('orderDeclined')}</p>
-  const after = (outcome === 'done' && AFTER_DONE[kind]) || outcome
+  const isOld = order.isEnteredAgain === true && outcome === 'done'
   return (
-    <div class={`notice ${TONES[outcome]}`}>
-      <strong>{b(after === 'ordered' ? 'order_ordered' : `order_${outcome}`)}</strong>{' '}
-      {b(isFileLost === true ? 'fileLost' : `after_${after}`)}{' '}
+    <div class={`notice ${isOld ? 'warning' : TONES[outcome]}`}>
+      <OutcomeWords order={order} progress={stage} />{' '}
       {operation?.transaction !== undefined && outcome !== 'unknown' && (
         <TransactionLink hash={operation.transaction}>{b('showTransaction')}</TransactionLink>
       )}

@@ -7,6 +7,7 @@ import { argumentsOf } from '../../state/arguments.ts'
 import { useChain } from '../../state/chain.ts'
 import { keepContract } from '../../state/kept-contracts.ts'
 import { useText } from '../../state/language.ts'
+import { useIsShown } from '../../state/late-outcomes.tsx'
 import { linkTo } from '../../state/route.ts'
 import { ArgumentFields } from '../argument-fields.tsx'
 import { TaskButton } from '../buttons.tsx'
@@ -19,6 +20,7 @@ export function DeployPanel({ compiled }: { readonly compiled: Compiled }) {
   const t = useText()
   const chain = useChain()
   const action = useAction()
+  const isShown = useIsShown()
   const [isPublished, setPublished] = useState(false)
   const { name, abi, code, needsLibraries, source, countsMilliseconds } = compiled
   const inputs = abi.find(isConstructor)?.inputs ?? []
@@ -36,8 +38,8 @@ export function DeployPanel({ compiled }: { readonly compiled: Compiled }) {
         await Contract.deploy({ client, account, abi }, code, args, options),
       )
       keepContract(chain, { address, name, abi })
-      location.hash = linkTo(chain.groupId, 'contract', address)
-      return { isGood: true, text: address }
+      if (isShown()) location.hash = linkTo(chain.groupId, 'contract', address)
+      return { isGood: true, text: t('deployedAt', { name, address }) }
     })
   return (
     <Panel title={t('deployContract', { name })}>

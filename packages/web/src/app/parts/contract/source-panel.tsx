@@ -1,11 +1,11 @@
 import { messageOf } from '@bcos-ts/common/internal'
-import { useMemo, useState } from 'preact/hooks'
+import { useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks'
 import type { Compiled } from '../../compiler/compile.ts'
 import { problemsIn } from '../../editor/problems.ts'
 import { useChain } from '../../state/chain.ts'
 import { useText } from '../../state/language.ts'
-import { storedSources, storeSources } from '../../state/sources.ts'
-import { Button } from '../buttons.tsx'
+import { editSources, type SourceEdits, storedSources, useSources } from '../../state/sources.ts'
+import { Button, TaskButton } from '../buttons.tsx'
 import { CodeEditor } from '../code-editor.tsx'
 import { chosenEncoding, EncodingMenu } from '../encoding-menu.tsx'
 import { Form, type FormValues, InputField } from '../form.tsx'
@@ -19,6 +19,18 @@ const FILES_MAX = 500
 /** Browsers store about twice as many characters for a page. */
 const CHARACTERS_MAX = 2_000_000
 
+/** `editor` has what the editor shows. Its `turn` opens it anew, because an upload or another tab can replace the file. */
+function useShownFile() {
+  const files = useSources()
+  const [chosen, show] = useState('')
+  const name = files.has(chosen) ? chosen : ([...files.keys()][0] ?? '')
+  const text = files.get(name) ?? ''
+  const editor = useRef({ name, text, turn: 0 })
+  if (editor.current.name !== name || editor.current.text !== text)
+    editor.current = { name, text, turn: editor.current.turn + 1 }
+  return { files, name, show, editor }
+}
+
 /** The Solidity files of this browser, and their compilation. */
 export function SourcePanel({
   onCompiled,
@@ -27,22 +39,27 @@ export function SourcePanel({
 }) {
   const t = useText()
   const { suite, client } = useChain()
-  const [files, setFiles] = useState(storedSources)
-  // `turn` opens the editor anew, because an upload can replace the shown file.
-  const [{ name, turn }, setShown] = useState(() => ({ name: [...files.keys()][0] ?? '', turn: 0 }))
+  const { files, name, show, editor } = useShownFile()
+  // What is deployed must be what is shown.
+  const edition = useRef(0)
+  useLayoutEffect(() => {
+    edition.current += 1
+    onCompiled(undefined)
+  }, [files, name])
   const [{ isBusy = false, problem = '', note }, setStep] = useState<Step>({})
   const problems = useMemo(
     () => problemsIn(problem).filter(({ unit }) => `/${unit}`.endsWith(`/${name}`)),
     [problem, name],
   )
-  const show = (next: string): void => setShown({ name: next, turn: turn + 1 })
-  const change = (next: Files): void => {
-    setFiles(next)
-    // What is deployed must be what is shown.
-    onCompiled(undefined)
-    if (!storeSources(next)) setStep({ problem: t('notStored') })
+  const change = (edits: SourceEdits): void => {
+    if (!editSources(edits)) setStep({ problem: t('notStored') })
+  }
+  const type = (typed: string): void => {
+    editor.current.text = typed
+    change([[name, typed]])
   }
   const compile = async (): Promise<void> => {
+    const compiledEdition = edition.current
     setStep({ isBusy: true })
     onCompiled(undefined)
     try {
@@ -50,9 +67,10 @@ export function SourcePanel({
         import('../../compiler/compile.ts'),
         client.getEthereumChainId(),
       ])
-      onCompiled(
-        await compileFile(name, files, { suite: suite.name, hasEthereum: chainId !== undefined }),
-      )
+      const target = { suite: suite.name, hasEthereum: chainId !== undefined }
+      const compiled = await compileFile(name, files, target)
+      if (edition.current !== compiledEdition) return setStep({ note: t('sourceChanged') })
+      onCompiled(compiled)
       setStep({})
     } catch (error) {
       setStep({ problem: messageOf(error) })
@@ -64,14 +82,14 @@ export function SourcePanel({
       <div class="workbench">
         <FileList names={[...files.keys()]} current={name} onChoose={show} />
         <CodeEditor
-          key={turn}
+          key={editor.current.turn}
           label={t('sourceOf', { name })}
-          text={files.get(name) ?? ''}
+          text={editor.current.text}
           problems={problems}
-          onText={(text) => change(new Map(files).set(name, text))}
+          onText={type}
         />
       </div>
-      <Button text={t('compile')} class="main" disabled={isBusy} onClick={compile} />
+      <TaskButton task={{ isBusy }} text={t('compile')} class="main" onClick={compile} />
       <div role="status" class="outcome">
         {isBusy && <p class="empty">{t('compiling')}</p>}
         {note !== undefined && <p class="notice plain">{note}</p>}
@@ -85,7 +103,7 @@ interface ToolProps {
   readonly files: Files
   readonly name: string
   readonly show: (name: string) => void
-  readonly change: (files: Files) => void
+  readonly change: (edits: SourceEdits) => void
   readonly setStep: (step: Step) => void
 }
 
@@ -98,15 +116,12 @@ function FileTools(props: ToolProps) {
       .replaceAll('\\', '/')
       .replace(/^\.?\//, '')
     const next = /\.sol$/i.test(typed) ? typed : `${typed}.sol`
-    if (!files.has(next)) change(new Map(files).set(next, 'pragma solidity ^0.8.0;\n\n'))
+    if (!files.has(next)) change([[next, 'pragma solidity ^0.8.0;\n\n']])
     show(next)
     clear()
   }
   const remove = (): void => {
-    if (!confirm(t('removeFileQuestion', { name }))) return
-    const left = new Map([...files].filter(([file]) => file !== name))
-    change(left)
-    show([...left.keys()][0] ?? '')
+    if (confirm(t('removeFileQuestion', { name }))) change([[name, undefined]])
   }
   return (
     <Form class="row" onSend={add}>
@@ -120,18 +135,13 @@ function FileTools(props: ToolProps) {
   )
 }
 
-function Upload({
-  files,
-  show,
-  change,
-  setStep,
-  isFolder,
-}: ToolProps & { readonly isFolder: boolean }) {
+function Upload({ show, change, setStep, isFolder }: ToolProps & { readonly isFolder: boolean }) {
   const t = useText()
   const take = async (input: HTMLInputElement): Promise<void> => {
     const { readUploads } = await import('../../compiler/uploads.ts')
     const found = await readUploads([...(input.files ?? [])], chosenEncoding())
     input.value = ''
+    const files = storedSources()
     const [first] = found.keys()
     const next = new Map([...files, ...found])
     const replaced = [...found].filter(([name, text]) => (files.get(name) ?? text) !== text)
@@ -142,7 +152,7 @@ function Upload({
     const names = replaced.map(([name]) => name).join(', ')
     if (replaced.length > 0 && !confirm(t('replaceFilesQuestion', { names }))) return undefined
     setStep({ note: t('filesAdded', { n: found.size }) })
-    change(next)
+    change(found)
     return show(first)
   }
   return (

@@ -2,8 +2,11 @@ import type { ListBatch } from '@bcos-ts/service/internal'
 import type { ComponentChildren } from 'preact'
 import { useRef, useState } from 'preact/hooks'
 import type { BatchAnswer } from '../../net/lists.ts'
+import { useChain } from '../../state/chain.ts'
 import { newKey } from '../../state/kept-orders.ts'
 import { useText } from '../../state/language.ts'
+import { removeLate, useIsShown, useShowLate } from '../../state/late-outcomes.tsx'
+import { linkTo } from '../../state/route.ts'
 import { Cause } from '../business/cause.tsx'
 import { CloseButton, DialogButton, type DialogButtonProps } from '../business/dialog.tsx'
 import { useWords } from '../business/words.ts'
@@ -20,40 +23,65 @@ interface Props extends DialogButtonProps {
   readonly children: ComponentChildren
 }
 
+function FailureNotice({ outcome, cause, advice }: Failure & Pick<Props, 'advice'>) {
+  const [l, { b }] = [useListText(), useWords()]
+  return (
+    <div class={`notice ${outcome === 'never' ? 'bad' : 'warning'}`}>
+      <strong>{b(`order_${outcome}`)}</strong> {outcome === 'never' ? b('after_never') : l(advice)}
+      <Cause {...cause} />
+    </div>
+  )
+}
+
 /** A button that stores or cancels a batch after a confirmation. All its attempts have one idempotency key. */
 export function BatchButton(props: Props) {
   const t = useText()
-  const l = useListText()
+  const { groupId } = useChain()
   const { b } = useWords()
   const [key] = useState(newKey)
   const [isSending, setSending] = useState(false)
   const [failure, setFailure] = useState<Failure>()
   const mayHaveArrived = useRef(false)
+  const [isShown, showLate] = [useIsShown(), useShowLate()]
+  /** In the dialog, and so absent once that is closed. */
+  const status = useRef<HTMLDivElement>(null)
+  const isRunning = useRef(false)
+  const subject = props.title ?? props.text
   const send = async (close: () => void): Promise<void> => {
+    if (isRunning.current) return
+    isRunning.current = true
+    removeLate(key)
     setSending(true)
     const answer = await props.write(key)
+    isRunning.current = false
     setSending(false)
     if ('batch' in answer) {
       close()
-      return props.onDone(answer.batch)
+      if (isShown()) return props.onDone(answer.batch)
+      const content = (
+        <p class="notice good">
+          {t('requestArrived')}{' '}
+          <a href={linkTo(groupId, 'batch', answer.batch.id)}>{t('showList')}</a>
+        </p>
+      )
+      return showLate(key, { subject, content })
     }
     // The refusal of a repetition says nothing about an earlier attempt.
     mayHaveArrived.current ||= answer.outcome === 'unknown'
-    setFailure(mayHaveArrived.current ? { ...answer, outcome: 'unknown' } : answer)
+    const next: Failure = mayHaveArrived.current ? { ...answer, outcome: 'unknown' } : answer
+    setFailure(next)
+    if (status.current?.isConnected !== true)
+      showLate(key, { subject, content: <FailureNotice {...next} advice={props.advice} /> })
   }
   return (
     <DialogButton {...props}>
       {(close) => (
         <>
           {props.children}
-          <div role="status" class="outcome">
+          <div ref={status} role="status" class="outcome">
             {isSending && <p class="notice">{b('orderSending')}</p>}
             {!isSending && failure !== undefined && (
-              <div class={`notice ${failure.outcome === 'never' ? 'bad' : 'warning'}`}>
-                <strong>{b(`order_${failure.outcome}`)}</strong>{' '}
-                {failure.outcome === 'never' ? b('after_never') : l(props.advice)}
-                <Cause {...failure.cause} />
-              </div>
+              <FailureNotice {...failure} advice={props.advice} />
             )}
           </div>
           <div class="row">
