@@ -17,14 +17,12 @@ import { logIn, send, startTestConsole, type TestConsole } from './support.ts'
 const reason = whyNoBrowser()
 const note = reason === undefined ? '' : ` (skipped: ${reason})`
 const PASSWORD = 'correct horse'
-const PEM = generateKeyPairSync('ec', { namedCurve: 'SM2' })
-  .privateKey.export({
-    type: 'pkcs8',
-    format: 'pem',
-    cipher: 'aes-256-cbc',
-    passphrase: 'of the file',
-  })
-  .toString()
+const PEM = generateKeyPairSync('ec', { namedCurve: 'SM2' }).privateKey.export({
+  type: 'pkcs8',
+  format: 'pem',
+  cipher: 'aes-256-cbc',
+  passphrase: 'of the file',
+})
 /** As earlier releases have stored them, and an item that none can read. */
 const OLD_SOURCES = [['Old.sol', 'pragma solidity ^0.8.0; contract Old {}'], 7]
 
@@ -86,7 +84,7 @@ describe.skipIf(reason !== undefined)(`actions in a browser${note}`, () => {
     await button(guest, 'English').click()
     await guest.route('**/api/login', (route) => route.abort(), { times: 1 })
     await button(guest, 'Log in').click()
-    await guest.getByRole('alert').waitFor()
+    await sees(guest, 'The console does not answer.')
     await check(guest, 'login')
     await button(guest, 'Log in').click()
     await guest.getByRole('heading', { name: 'Overview' }).waitFor()

@@ -43,9 +43,10 @@ export function LoginPage(
   }, [])
   const submit = async ({ text }: FormValues): Promise<void> => {
     const credentials = { name: text('name'), password: text('password') }
-    const { status, body } = await askServer('login', credentials)
-    if (status === OK) onOpen()
-    else setReason(REASONS[memberOf(body, 'reason')] ?? 'loginImpossible')
+    const answer = await askServer('login', credentials).catch(() => undefined)
+    if (answer === undefined) setReason('loginUnanswered')
+    else if (answer.status === OK) onOpen()
+    else setReason(REASONS[memberOf(answer.body, 'reason')] ?? 'loginImpossible')
   }
   return (
     <main class="login panel">

@@ -29,6 +29,7 @@ export const ACTION_TEXTS = {
     '{name} is the last administrator. First give this role to another user.',
     '{name} 是最后一位管理员。请先将该角色授予另一位用户。',
   ],
+  loginUnanswered: ['The console does not answer. Try again.', '控制台没有响应，请重试。'],
   orderEarlier: [
     'This is the request that you confirmed on {time}.',
     '这是您于 {time} 确认的请求。',
