@@ -20,6 +20,14 @@ async function enterPayment(page: Page, amount: number): Promise<void> {
   await button(page, 'Continue').click()
 }
 
+function chooseList(page: Page, name: string, amounts: readonly number[]): Promise<void> {
+  const rows = amounts.map((amount) => `bank-b,${amount},usd,${name} ${amount}\n`).join('')
+  const buffer = Buffer.from(`to,amount,asset,reference\n${rows}`)
+  return page
+    .locator('[type=file]')
+    .setInputFiles({ name: `${name}.csv`, mimeType: 'text/csv', buffer })
+}
+
 async function closeAfter(page: Page, outcome: string | RegExp): Promise<void> {
   await sees(dialog(page), outcome)
   await button(dialog(page), 'Close').click()
@@ -132,30 +140,30 @@ describe.skipIf(reason !== undefined)(`payments in a browser${note}`, () => {
     expect(await paidSinceLast()).toBe(30)
   })
 
-  it('pays each row of a list once across a restart', { tags: 'long' }, async () => {
-    const rows = [1, 2, 3].map((amount) => `bank-b,${amount},usd,row ${amount}\n`).join('')
-    const buffer = Buffer.from(`to,amount,asset,reference\n${rows}`)
-    const choose = (tab: Page) =>
-      tab.locator('[type=file]').setInputFiles({ name: 'wages.csv', mimeType: 'text/csv', buffer })
-    await page.goto(urlOf('list'))
+  it('pays a list once that two tabs have checked', { tags: 'long' }, async () => {
     const other = await openTab(context, urlOf('list'))
-    // This tab misses the restart, and so keeps its check.
-    await other.route('**/api/{session,rpc}', async (route) => {
-      const response = await route.fetch().catch(() => undefined)
-      if (response?.ok() === true) await route.fulfill({ response })
-    })
+    await page.goto(urlOf('list'))
     for (const tab of [other, page]) {
-      await choose(tab)
+      await chooseList(tab, 'bonus', [4, 5])
       await button(tab, 'Pay these rows').click()
     }
+    await button(page, 'Confirm').click()
+    await sees(page, '2 of 2 paid')
+    await button(other, 'Confirm').click()
+    await other.getByText('2 of 2 paid').or(dialog(other).getByText('Not done.')).waitFor()
+    await other.close()
+    expect(await paidSinceLast()).toBe(9)
+  })
+
+  it('pays each row of a list once across a restart', { tags: 'long' }, async () => {
+    await page.goto(urlOf('list'))
+    await chooseList(page, 'wages', [1, 2, 3])
+    await button(page, 'Pay these rows').click()
     await restartDuring(LIST, true, () => button(page, 'Confirm').click())
     await logIn('desk')
-    await button(other, 'Confirm').click()
-    await other.getByRole('progressbar').or(dialog(other).locator('.notice.bad')).waitFor()
-    await other.close()
     await sees(page, '3 of 3 paid')
     await page.goto(urlOf('list'))
-    await choose(page)
+    await chooseList(page, 'wages', [1, 2, 3])
     await sees(page, 'Paid before')
     expect(await paidSinceLast()).toBe(6)
   })
