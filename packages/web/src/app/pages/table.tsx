@@ -85,6 +85,7 @@ function Rows({ source, columns }: RowsProps) {
           source={source}
           columns={columns}
           row={edited === 'new' ? undefined : edited}
+          onChange={page.reload}
           onClose={() => {
             setEdited(undefined)
             setChanges((before) => before + 1)
