@@ -173,6 +173,8 @@ const TEXTS = {
   noAnswer: 'no node answers at JSON-RPC port {port}',
   otherNode: 'another node, {id}…, answers at JSON-RPC port {port}',
   answers: 'runs, and answers at JSON-RPC port {port}',
+  portsAndDataCheck: 'ports and data',
+  mayStart: 'they are examined only on request, because the node may be about to start',
   notRunning: 'the node does not run',
   hasEnded: 'it was started, and has ended by itself',
   isStopped: 'the node is stopped',

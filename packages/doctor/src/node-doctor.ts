@@ -33,11 +33,15 @@ import { checkPeers } from './peers.ts'
 import { checkManagement, checkPorts } from './ports.ts'
 import { checkTls, checkTlsInUse } from './tls.ts'
 
-/** Checks a node's folder, its process and its peers. Causes come before their effects. */
+/**
+ * Checks a node's folder, its process and its peers. Causes come before their effects. With `isUnattended`, it takes neither the
+ * ports nor the database of a stopped node, which may be about to start.
+ */
 export async function examineNode(
   folder: string,
   clock: Clock,
   timers: Timers = systemTimers,
+  { isUnattended = false }: { readonly isUnattended?: boolean } = {},
 ): Promise<readonly Finding[]> {
   const found = await readFiles(join(folder, 'config.ini'))
   if (!('files' in found)) return withRecovery(folder, [found])
@@ -49,7 +53,7 @@ export async function examineNode(
     ...checkEngines(groups),
   ]
   try {
-    return [...own, ...(await examineProcess(folder, found, clock, timers))]
+    return [...own, ...(await examineProcess(folder, found, { clock, timers, isUnattended }))]
   } catch (error) {
     if (!isBcosError(error, 'CLI_PROBE_FAILED')) throw error
     // Every further check would take the silence for a fault of its own subject.
@@ -91,12 +95,16 @@ export async function examineNodeBriefly(
 async function examineProcess(
   folder: string,
   found: FoundFiles,
-  clock: Clock,
-  timers: Timers,
+  {
+    clock,
+    timers,
+    isUnattended,
+  }: { readonly clock: Clock; readonly timers: Timers; readonly isUnattended: boolean },
 ): Promise<readonly Finding[]> {
   const { files, suite, groups } = found
   const running = await viewRunningNode(files, { mustAnswerInMs: TIMEOUT_MS })
   const process = checkProcess(files, running)
+  if (isUnattended && running === undefined) return leftAlone(folder, clock)
   const ports = await checkPorts(files, process.isOurs)
   const databases = await checkDatabases(groups, suite)
   const findings = [process.finding, ...ports, ...databases]
@@ -134,6 +142,18 @@ async function examineProcess(
     ...data,
     ...stored,
     ...notRunning(folder, process.isOther, groups.some(awaitsImport)),
+  ]
+}
+
+/** What is known about a stopped node without its ports and its database. */
+async function leftAlone(folder: string, clock: Clock): Promise<readonly Finding[]> {
+  const { findings } = await examineAlliance(folder)
+  if (isWaiting(folder, clock.nowMs()))
+    return [...findings, ok(say('runningCheck'), say('twinWaits'))]
+  return [
+    ...findings,
+    skipped(say('portsAndDataCheck'), say('mayStart')),
+    ...notRunning(folder, false),
   ]
 }
 

@@ -1,12 +1,7 @@
-import { existsSync } from 'node:fs'
-import { join } from 'node:path'
-import { type Clock, messageOf, type Timers } from '@bcos-ts/common/internal'
+import { type Clock, messageOf } from '@bcos-ts/common/internal'
 import {
-  checkKeptRelay,
   checkKeyFiles,
-  checkRelayContracts,
   examineConditions,
-  examineNode,
   examineNodeBriefly,
   examineSdk,
   type Finding,
@@ -24,6 +19,7 @@ import {
   UsageError,
 } from '@bcos-ts/shell/internal'
 import { Option } from 'commander'
+import { examineFolder } from '../examine-folder.ts'
 import { MAIN_FILE } from '../main-file.ts'
 import { organisationOf } from '../organisation-of.ts'
 import type { CommandContext } from './context.ts'
@@ -68,7 +64,7 @@ export function addDoctor({ program, terminal, clock, timers, action }: CommandC
             )
           const findings =
             sdk === undefined || connect === undefined
-              ? await examineFolder(folder, relay, clock, timers)
+              ? await examineFolder(folder, { relay, clock, timers })
               : await examineSdk(sdk, parseEndpointText(connect, '--connect'), clock)
           if (organisation === undefined) return report(terminal, findings)
           terminal.print(`${buildInfo().gitBranch} on Node.js ${process.versions.node}`)
@@ -80,24 +76,6 @@ export function addDoctor({ program, terminal, clock, timers, action }: CommandC
         },
       ),
     )
-}
-
-/** The folder of a relay need not have a node. */
-async function examineFolder(
-  folder: string,
-  relay: string | undefined,
-  clock: Clock,
-  timers: Timers,
-): Promise<readonly Finding[]> {
-  const own = join(folder, 'relay.json')
-  const file = relay ?? [own, 'relay.json'].find((one) => existsSync(one))
-  const isOnlyRelay =
-    (relay !== undefined || file === own) && !existsSync(join(nodeFolderOf(folder), 'config.ini'))
-  return [
-    ...(isOnlyRelay ? [] : await examineNode(nodeFolderOf(folder), clock, timers)),
-    ...(file === undefined ? [] : await checkRelayContracts(file, clock)),
-    ...(await checkKeptRelay(organisationOf(folder) ?? folder, clock)),
-  ]
 }
 
 /** The first problem is shown at the top, because later ones may be its consequence. Each warning has its own remedy. */

@@ -2,7 +2,6 @@ import { accessSync, constants, existsSync, readdirSync } from 'node:fs'
 import { dirname, join, resolve } from 'node:path'
 import { setFlagsFromString } from 'node:v8'
 import { type Clock, isBcosError } from '@bcos-ts/common'
-import { examineNode } from '@bcos-ts/doctor'
 import { readNodeFiles } from '@bcos-ts/node'
 import {
   dropConsole,
@@ -43,6 +42,7 @@ import {
   type WebRole,
 } from '@bcos-ts/web/internal'
 import { type Command, Option } from 'commander'
+import { examineWithConditions } from '../examine-folder.ts'
 import { organisationOf } from '../organisation-of.ts'
 import { keepRelease } from '../own-program.ts'
 import { stopSignal } from '../stop-signal.ts'
@@ -392,7 +392,7 @@ function newOrganisation(folder: string, clock: Clock): Target {
     nodeUrl: '',
     nodeAccess: { getToken: localTokenOf(filesOf(folder).node) },
     dataFolder: dataFolderOf(folder),
-    examine: () => examineNode(filesOf(folder).node, clock),
+    examine: (options) => examineWithConditions(folder, { clock, ...options }),
     alliance: () => connectAgent(folder),
     backups: memberBackupsOf(folder, clock),
     keyBackups: keyBackupsOf(folder),
@@ -418,7 +418,8 @@ export function nodeIn(folder: string, clock: Clock): Target {
     dataFolder: dataFolderOf(isOrganisation ? organisation : place),
     nodeAccess: { getToken: localTokenOf(place) },
     otherNodes: neighboursOf(place),
-    examine: () => examineNode(place, clock),
+    examine: (options) =>
+      examineWithConditions(isOrganisation ? organisation : place, { clock, ...options }),
     alliance: isOrganisation ? () => connectAgent(organisation) : undefined,
     backups: isOrganisation ? memberBackupsOf(organisation, clock) : undefined,
     keyBackups: keyBackupsOf(place),

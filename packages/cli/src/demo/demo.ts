@@ -59,7 +59,7 @@ function openWeb({ nodes, endpoints }: LocalChain): Promise<WebConsole> {
   return startWebConsole({
     nodeUrl,
     otherNodeUrls,
-    examine: () => examineNode(folder, systemClock),
+    examine: (options) => examineNode(folder, systemClock, undefined, options),
   })
 }
 

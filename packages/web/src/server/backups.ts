@@ -36,7 +36,7 @@ export interface BackupsAnswer extends BackupState {
 }
 
 /** The address of a bucket can have a password before its host, and a signature in its query. */
-const withoutSecrets = (text: string): string =>
+export const withoutSecrets = (text: string): string =>
   text.replaceAll(/(?<=:\/\/)\S*@/g, '').replaceAll(/(:\/\/[^\s?]*)\?\S*/g, '$1')
 
 /** A backup can take longer than a request may, so the answer does not wait for it. */

@@ -2,6 +2,8 @@ import { type Clock, every, recordOf, type Timers } from '@bcos-ts/common/intern
 import type { NodeProxy } from './node-proxy.ts'
 
 const PERIOD_MS = 5000
+/** After this time without a sample, the values are unknown. */
+const GAP_SECONDS = 15
 /** Samples of six hours. */
 const SAMPLES_MAX = 4320
 /** A chart has no more pixels. */
@@ -60,7 +62,8 @@ export class History {
 
   /** Values by column, oldest first. Missing ones are `null`. */
   columns(groupId: number): Readonly<Record<Column, readonly (number | null)[]>> {
-    const samples = downsampled(this.#groups.get(groupId) ?? [])
+    const kept = this.#groups.get(groupId) ?? []
+    const samples = [...downsampled(kept), ...gapAfter(kept, this.#clock.nowMs() / 1000)]
     const column = (name: Column) => [name, samples.map((sample) => sample[name] ?? null)] as const
     // oxlint-disable-next-line typescript/no-unsafe-type-assertion -- the names are those of the columns
     return Object.fromEntries(COLUMNS.map(column)) as Record<Column, (number | null)[]>
@@ -75,7 +78,8 @@ export class History {
       const time = this.#clock.nowMs() / 1000
       for (const [groupId, values] of [...samples].slice(0, GROUPS_MAX)) {
         const kept = this.#groups.getOrInsert(groupId, [])
-        if (kept.push({ ...values, time }) > SAMPLES_MAX) kept.shift()
+        kept.push(...gapAfter(kept, time), { ...values, time })
+        kept.splice(0, kept.length - SAMPLES_MAX)
       }
     } finally {
       this.#isAsking = false
@@ -96,6 +100,12 @@ export class History {
     })
     return new Map(await Promise.all(found))
   }
+}
+
+/** A sample without values, if the node has been silent. A chart then draws no line through that time. */
+function gapAfter(kept: readonly Sample[], now: number): readonly Sample[] {
+  const last = kept.at(-1)?.time ?? now
+  return now - last > GAP_SECONDS ? [{ time: now - 1 }] : []
 }
 
 function downsampled(all: readonly Sample[]): readonly Sample[] {

@@ -7,6 +7,8 @@ export interface Problem {
   readonly detail: string
   /** Recommended action, if any. */
   readonly remedy?: string
+  /** Whether it is about a condition of production, and not about the health of the node. */
+  readonly isCondition?: boolean
   /** Codes and values of the three texts, with which the page translates them. */
   readonly messages?: Readonly<
     Partial<

@@ -22,6 +22,7 @@ import { backupRoutes, type MemberBackups } from './backups.ts'
 import { Caller, type DeclaredRoute, jsonRoute, type Route } from './caller.ts'
 import { readSources, serveCompiler, ServerCompiler } from './compilers.ts'
 import { evidenceRoute } from './evidence.ts'
+import { type Examine, sharedExamination, unattended } from './examination.ts'
 import { type Exchange, sendJson } from './exchange.ts'
 import { History } from './history.ts'
 import { Login, type SessionAnswer } from './login.ts'
@@ -32,7 +33,6 @@ import { CALLBACK_PATH, OidcLogin } from './oidc/oidc-login.ts'
 import { OriginCheck } from './origin-check.ts'
 import { PasswordFile } from './password-file.ts'
 import { makePrivateFolder } from './private-files.ts'
-import type { Problem } from './problem.ts'
 import { forwardRequests } from './requests.ts'
 import { rightsOf, type WebRole, type WebUser } from './roles.ts'
 import { isApiPath, MemberService, refuseOrigin } from './service.ts'
@@ -81,7 +81,7 @@ export interface WebConsoleInit {
   /** The member whose service the console runs. It is called again until it returns one. */
   readonly service?: (() => ServiceInit | undefined) | undefined
   /** Examines the node, such as `bcos-ts doctor`. */
-  readonly examine?: (() => Promise<readonly Problem[]>) | undefined
+  readonly examine?: Examine | undefined
   /**
    * Connects to the agent of the organisation to which the node belongs. Administrators can then decide for this
    * organisation. Called for each request, because an agent has a new port and token after each start.
@@ -138,7 +138,7 @@ export async function startWebConsole(init: WebConsoleInit): Promise<WebConsole>
   const file = dataFolder === undefined ? undefined : join(dataFolder, 'alerts.json')
   const tokens = dataFolder === undefined ? undefined : new Tokens(dataFolder, random)
   const service = new MemberService({ find, login, userFile, dataFolder, tokens, clock })
-  const sources = { node, alliance, examine, service: () => service.client() }
+  const sources = { node, alliance, examine: unattended(examine), service: () => service.client() }
   const alerts = await Alerts.open({ file, ...sources, clock, random })
   const callerOf: Dispatched['callerOf'] = (exchange, user) =>
     new Caller(exchange, user, log, proxies.addressOf(exchange.request))
@@ -309,7 +309,7 @@ const notFound: Route = (exchange) => sendJson(exchange, 404, {})
 function routesOf(parts: Parts): readonly DeclaredRoute[] {
   const { node, others, history, login, compiler, verifier } = parts
   const { alliance, examine, setup } = parts.init
-  const examineOnce = examine && singleFlight(examine)
+  const examineOnce = examine && sharedExamination(examine)
   return [
     ['POST /api/login', 'public', (exchange, caller) => login.open(exchange, caller)],
     ['POST /api/logout', 'public', (exchange, caller) => login.close(exchange, caller)],
@@ -328,7 +328,11 @@ function routesOf(parts: Parts): readonly DeclaredRoute[] {
       'viewer',
       jsonRoute((query) => history.columns(Number(query.get('group') ?? 1))),
     ],
-    ['POST /api/examine', 'viewer', jsonRoute(() => examineOnce?.() ?? [])],
+    [
+      'POST /api/examine',
+      'viewer',
+      jsonRoute((query) => examineOnce?.(query.has('unattended')) ?? []),
+    ],
     ['GET /api/setup', 'viewer', jsonRoute((_, caller) => setup && setupStateFor(caller, setup))],
     ['POST /api/setup', SETUP_ROLE, setup === undefined ? notFound : setupRoute(setup)],
     [
@@ -354,17 +358,6 @@ function sessionRoute({ login, oidc, service, init: { alliance, examine, setup }
     serviceRights: caller.user && service.isOffered ? rightsOf(caller.user.role) : [],
     isNew: setup !== undefined && (await isSetupShown(caller, setup)),
   }))
-}
-
-/** Callers at the same time share one run. */
-function singleFlight<T>(run: () => Promise<T>): () => Promise<T> {
-  let running: Promise<T> | undefined
-  return () => {
-    running ??= run().finally(() => {
-      running = undefined
-    })
-    return running
-  }
 }
 
 /** The host for an address that a browser on this machine can open. */

@@ -1,5 +1,5 @@
 /**
- * The errors with which a node says that it lacks something.
+ * Tells a node that lacks something from a request that has failed.
  * @module
  */
 import { isBcosError } from '@bcos-ts/common/internal'
@@ -9,6 +9,24 @@ const NO_METHOD: ReadonlySet<unknown> = new Set([-32_601, -100_010])
 /** C++ nodes answer so for traces and for the index, as does a node without an index. */
 export function isUnknownMethod(error: unknown): boolean {
   return isBcosError(error, 'SDK_RPC_ERROR') && NO_METHOD.has(error.details['rpcCode'])
+}
+
+/** The console's server has failed, or a proxy before it. */
+export class ServerFailure extends Error {}
+
+/** Whether the node or the console has not answered. `fetch` rejects with the last two types. */
+export function isUnanswered(error: unknown): boolean {
+  return (
+    isBcosError(error, 'SDK_NO_CONNECTION') ||
+    error instanceof ServerFailure ||
+    error instanceof TypeError ||
+    error instanceof DOMException
+  )
+}
+
+/** Such an error says nothing about the data that were asked for, and the same request can succeed later. */
+export function isFailedRequest(error: unknown): error is Error {
+  return isUnanswered(error) || (isBcosError(error, 'SDK_RPC_ERROR') && !isUnknownMethod(error))
 }
 
 /** `undefined` if the node answers with an error, as when it has no such block, method or index. */

@@ -36,9 +36,11 @@ function batchesOf(all: readonly Waiting[]): readonly (readonly Waiting[])[] {
 /** Sends requests through the server of the console. Requests of the same moment travel together. */
 export class PageTransport implements Transport {
   readonly #onLoggedOut: () => void
+  readonly #askServer: typeof askServer
   #waiting: Waiting[] = []
 
-  constructor(onLoggedOut: () => void) {
+  constructor(onLoggedOut: () => void, ask = askServer) {
+    this.#askServer = ask
     this.#onLoggedOut = onLoggedOut
   }
 
@@ -84,7 +86,7 @@ export class PageTransport implements Transport {
   }
 
   async #ask(requests: readonly unknown[]): Promise<readonly RpcAnswer[]> {
-    const { status, body } = await askServer('rpc', requests).catch((cause: unknown) => {
+    const { status, body } = await this.#askServer('rpc', requests).catch((cause: unknown) => {
       const advice = 'does the console still run?'
       throw new NoConnectionError(location.host, 'the connection failed', {
         wasSent: true,

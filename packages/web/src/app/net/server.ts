@@ -1,4 +1,10 @@
 import { BcosError, recordOf } from '@bcos-ts/common/internal'
+import { inTurn } from './connections.ts'
+import { ServerFailure } from './node-errors.ts'
+
+/** The routes whose answer waits for the node. */
+const OF_NODE = /^(?:rpc|alliance|names|times|verify|evidence)\b/
+const SERVER_ERROR = 500
 
 /** An answer of the console's server. */
 export interface ServerAnswer {
@@ -6,7 +12,13 @@ export interface ServerAnswer {
   readonly body: unknown
 }
 
-export async function askServer(path: string, request?: unknown): Promise<ServerAnswer> {
+export function askServer(path: string, request?: unknown): Promise<ServerAnswer> {
+  const ask = () => askServerAtOnce(path, request)
+  return OF_NODE.test(path) ? inTurn(ask) : ask()
+}
+
+/** Does not wait behind other requests for the node. */
+export async function askServerAtOnce(path: string, request?: unknown): Promise<ServerAnswer> {
   const response = await fetch(`api/${path}`, {
     ...(request !== undefined && {
       method: 'POST',
@@ -15,7 +27,9 @@ export async function askServer(path: string, request?: unknown): Promise<Server
     }),
   })
   const text = await response.text()
-  return { status: response.status, body: text === '' ? undefined : JSON.parse(text) }
+  // A proxy reports its failures as pages.
+  const isJson = response.ok || response.headers.get('Content-Type')?.includes('json') === true
+  return { status: response.status, body: isJson && text !== '' ? JSON.parse(text) : undefined }
 }
 
 /** The answer of a route. Throws an error with the reason of a refusal. */
@@ -29,7 +43,8 @@ export async function callServer<T = unknown>(path: string, request?: unknown): 
 function refusalIn({ status, body }: ServerAnswer): Error {
   const [code, message] = [memberOf(body, 'code'), memberOf(body, 'reason') || `status ${status}`]
   const details = { reason: memberOf(recordOf(body)['details'], 'reason') }
-  return code === '' ? new Error(message) : new BcosError(code, message, { details })
+  if (code !== '') return new BcosError(code, message, { details })
+  return status >= SERVER_ERROR ? new ServerFailure(message) : new Error(message)
 }
 
 /** A member of an answer, as text. */

@@ -4,6 +4,7 @@
  */
 import type { Api, Page, Problem } from '@bcos-ts/service/internal'
 import { type Refusal, RefusalError } from '../state/causes.ts'
+import { inTurn } from './connections.ts'
 import { memberOf } from './server.ts'
 
 export type Query = Readonly<Record<string, string | number | boolean | undefined>>
@@ -68,7 +69,7 @@ export async function readService<TPath extends keyof Reads>(
   path: TPath,
   parameters?: Query,
 ): Promise<Reads[TPath]> {
-  return (await fetchService(serviceUrl(groupId, path, parameters))).json()
+  return inTurn(async () => (await fetchService(serviceUrl(groupId, path, parameters))).json())
 }
 
 export async function readAllPages<T>(

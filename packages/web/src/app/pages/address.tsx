@@ -55,14 +55,14 @@ function Summary({ address }: { readonly address: string }) {
   const contract = useContract(address)
   const { value: hasCode } = useAnswer(async () => (await client.getCode(address)).length > 0, [])
   const { creation, token } =
-    useAnswer(() => client.index.address({ address }), [height]).value ?? {}
+    useAnswer(() => client.index.address({ address }), [address], [height]).value ?? {}
   const isContract = hasCode === true || contract !== undefined
   const { organisation = '', label = '', names: [name] = [] } = ownersOf(chain).get(address) ?? {}
   const owner = useAccountName(address)
-  const kind = isContract ? t('contract') : t('account')
+  const { kind, title } = kindOf(isContract || hasCode, t)
   return (
     <>
-      <PageTitle title={owner ?? contract?.name ?? kind}>
+      <PageTitle title={owner ?? contract?.name ?? title}>
         <span class="neighbours">
           {isContract && <PageLink to={['contract', address]} text={t('functionsAndSource')} />}
           <a
@@ -96,6 +96,13 @@ function Summary({ address }: { readonly address: string }) {
       </Panel>
     </>
   )
+}
+
+/** Without an answer about its code, an address is not called an account. */
+function kindOf(isContract: boolean | undefined, t: Translate) {
+  if (isContract === undefined) return { kind: t('notKnown'), title: t('address') }
+  const kind = t(isContract ? 'contract' : 'account')
+  return { kind, title: kind }
 }
 
 function creationFacts(creation: ChainPosition | null | undefined, t: Translate) {

@@ -15,6 +15,7 @@ import { Form, type FormValues, InputField } from '../parts/form.tsx'
 import { InvitationsPanel } from '../parts/invitations.tsx'
 import { Badge, Facts, Field, Loading, PageTitle, Panel } from '../parts/layout.tsx'
 import { MemberKind } from '../parts/member-kind.tsx'
+import { ConnectionBadge } from '../parts/status.tsx'
 import { ItemTable } from '../parts/table.tsx'
 import { OutcomeText, type Task } from '../state/action.tsx'
 import { useChain } from '../state/chain.ts'
@@ -113,6 +114,7 @@ function MemberName({ member }: { readonly member: MemberView }) {
 
 function MemberNodes({ member }: { readonly member: MemberView }) {
   const t = useText()
+  const { isOld } = useChain().allianceView
   const nodes = [{ ...member, isStandby: false }, ...(member.furtherNodes ?? [])]
   return (
     <>
@@ -126,7 +128,7 @@ function MemberNodes({ member }: { readonly member: MemberView }) {
               <Badge tone="warning">{t('onlineThroughOthers')}</Badge>
             ) : (
               isOnline !== undefined && (
-                <Badge tone={isOnline ? 'good' : 'bad'}>{t(isOnline ? 'online' : 'offline')}</Badge>
+                <ConnectionBadge isConnected={isOnline} isOld={isOld} isMember />
               )
             )}
             {index > 0 && <Badge>{t(isStandby === true ? 'standby' : 'furtherNode')}</Badge>}

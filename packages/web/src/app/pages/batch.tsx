@@ -44,7 +44,7 @@ function Batch({ id }: { readonly id: string }) {
     value: batch,
     error,
     reload,
-  } = useRepeatedAnswer(() => readBatch(groupId, id), [changes], REFRESH_MS)
+  } = useRepeatedAnswer(() => readBatch(groupId, id), [id], REFRESH_MS, [changes])
   return (
     <>
       <PageTitle

@@ -100,10 +100,14 @@ function TransactionsPanel(props: { readonly number: number; readonly first: Rec
     async () => (from === 0 ? first : loadReceipts(client, number, { from, count: PAGE })),
     [number, from],
   )
+  const shown = from === 0 ? first : page.value
   return (
     <Panel title={t('transactionCount', { n: count })}>
-      <Loading error={page.error} isQuiet />
-      <ReceiptTable receipts={(page.value ?? first).receipts} />
+      {shown === undefined ? (
+        <Loading error={page.error} />
+      ) : (
+        <ReceiptTable receipts={shown.receipts} />
+      )}
       <Pager
         label={t('transactions')}
         hasPrevious={from > 0}

@@ -1,4 +1,4 @@
-import { useState } from 'preact/hooks'
+import { useRef, useState } from 'preact/hooks'
 import { BlockActivity } from '../parts/block-activity.tsx'
 import { BlockTable } from '../parts/block-table.tsx'
 import { Loading, PageTitle, Panel } from '../parts/layout.tsx'
@@ -17,7 +17,10 @@ export function BlocksPage() {
   const { height } = chain
   const [fixed, setFixed] = useState<number>()
   const newest = fixed ?? height
-  const blocks = useAnswer(() => loadBlocks(chain, newest, PAGE), [newest])
+  const blocks = useAnswer(() => loadBlocks(chain, newest, PAGE), [fixed], [newest])
+  // The figures are about the newest blocks, so they stay while another page loads.
+  const first = useRef(blocks.value)
+  first.current ??= blocks.value
   const move = (step: -1 | 1): void => {
     const next = newest - step * PAGE
     setFixed(next >= height ? undefined : Math.max(next, 0))
@@ -25,7 +28,7 @@ export function BlocksPage() {
   return (
     <>
       <PageTitle title={t('blocks')} />
-      {blocks.value !== undefined && <BlockActivity first={blocks.value} />}
+      {first.current !== undefined && <BlockActivity first={first.current} />}
       <Panel>
         {blocks.value === undefined ? (
           <Loading error={blocks.error} />

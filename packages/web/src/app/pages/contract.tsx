@@ -9,23 +9,32 @@ import { HiddenAssetPanel } from '../parts/hidden-payments.tsx'
 import { Loading, PageTitle } from '../parts/layout.tsx'
 import { PageLink } from '../parts/references.tsx'
 import { useChain } from '../state/chain.ts'
-import { type KnownContract, refreshContract, useContract } from '../state/contracts.ts'
+import {
+  type KnownContract,
+  loadContract,
+  refreshContract,
+  useContract,
+} from '../state/contracts.ts'
 import { useText } from '../state/language.ts'
 import { useMayWrite } from '../state/rights.tsx'
 import type { PageProps } from '../state/route.ts'
 import { useAnswer } from '../state/use-answer.ts'
+import { addressIn } from './address.tsx'
 
 /** A contract: who has published what about it, its source and its functions. */
-export function ContractPage({ args: [given = ''] }: PageProps) {
+export function ContractPage({ args }: PageProps) {
+  const t = useText()
+  const address = addressIn(args)
+  if (address === undefined) return <p class="empty">{t('notAnAddress')}</p>
+  return <Contract address={address} />
+}
+
+function Contract({ address }: { readonly address: string }) {
   const t = useText()
   const chain = useChain()
-  const address = given.toLowerCase()
   const contract = useContract(address)
   const { value: code, error } = useAnswer(async () => {
-    const [found] = await Promise.all([
-      chain.client.getCode(address),
-      refreshContract(chain, address),
-    ])
+    const [found] = await Promise.all([chain.client.getCode(address), loadContract(chain, address)])
     return found
   }, [address])
   const isNative = contract?.origin === 'native'

@@ -3,6 +3,7 @@ import { TaskButton } from '../parts/buttons.tsx'
 import { Form, type FormValues, optionsFrom, optionsOf, SelectField } from '../parts/form.tsx'
 import { Badge, Loading, PageTitle, Panel } from '../parts/layout.tsx'
 import { NodeLabel, PageLink } from '../parts/references.tsx'
+import { ConnectionBadge } from '../parts/status.tsx'
 import { ItemTable } from '../parts/table.tsx'
 import { outcomeOf, OutcomeText, useAction } from '../state/action.tsx'
 import { nodeName, useChain } from '../state/chain.ts'
@@ -19,7 +20,6 @@ interface Member {
   readonly nodeId: string
   readonly role: 'sealer' | 'observer' | 'free'
   readonly height: number | undefined
-  readonly isConnected: boolean
   /** Votes for the next block. */
   readonly vote: 'committed' | 'signed' | undefined
   readonly view: number | undefined
@@ -29,7 +29,10 @@ export function NodesPage() {
   const t = useText()
   const { client, nodes, height } = useChain()
   const ids = nodes.map(({ nodeId }) => nodeId)
-  const state = useRepeatedAnswer(() => loadMembers(client, ids), [height, ids.length], REFRESH_MS)
+  const state = useRepeatedAnswer(() => loadMembers(client, ids), [], REFRESH_MS, [
+    height,
+    ids.join(),
+  ])
   return (
     <>
       <PageTitle title={t('nodes')} />
@@ -79,7 +82,6 @@ async function loadMembers(
       nodeId,
       role: sealers.includes(nodeId) || observers.includes(nodeId) ? role : 'free',
       height: heights.get(nodeId),
-      isConnected: connected.includes(nodeId),
       vote: sealer?.hasCommitted ? 'committed' : sealer?.hasSigned ? 'signed' : undefined,
       view: sealer?.view ?? undefined,
     }
@@ -119,10 +121,11 @@ function MemberTable({ members, leader }: Awaited<ReturnType<typeof loadMembers>
         [t('height'), ({ height }) => (height === undefined ? '—' : number(height)), 'number'],
         [
           t('connection'),
-          ({ isConnected }) => (
-            <Badge tone={isConnected ? 'good' : 'bad'}>
-              {t(isConnected ? 'connected' : 'disconnected')}
-            </Badge>
+          ({ nodeId }) => (
+            <ConnectionBadge
+              isConnected={chain.nodes.some((one) => one.nodeId === nodeId)}
+              isOld={chain.areNodesOld}
+            />
           ),
         ],
         [t('vote'), ({ vote }) => (vote === undefined ? '—' : t(vote))],

@@ -96,7 +96,7 @@ function Assets() {
 function Recent() {
   const { client, nodes } = useChain()
   // The list of nodes is renewed every few seconds, however fast the blocks come.
-  const { value: assets, error } = useAnswer(() => client.index.tokens({ limit: 1 }), [nodes])
+  const { value: assets, error } = useAnswer(() => client.index.tokens({ limit: 1 }), [], [nodes])
   if (isUnknownMethod(error)) return <LatestBlocks />
   if (assets === undefined) return <Loading error={error} />
   const list = assets.items.length > 0 ? 'transfers' : 'transactions'
@@ -106,7 +106,11 @@ function Recent() {
 function LatestBlocks() {
   const t = useText()
   const chain = useChain()
-  const { value, error } = useAnswer(() => loadBlocks(chain, chain.height, LISTED), [chain.height])
+  const { value, error } = useAnswer(
+    () => loadBlocks(chain, chain.height, LISTED),
+    [],
+    [chain.height],
+  )
   return (
     <Panel title={t('latestBlocks')} actions={<PageLink to="blocks" text={t('all')} />}>
       {value === undefined ? <Loading error={error} /> : <BlockTable blocks={value} />}

@@ -2,6 +2,7 @@ import { callServer } from '../net/server.ts'
 import { Chart } from '../parts/chart.tsx'
 import { Loading, PageTitle, Panel } from '../parts/layout.tsx'
 import { useChain } from '../state/chain.ts'
+import { useIsNodeSilent } from '../state/freshness.ts'
 import { type TextName, useFormats, useText } from '../state/language.ts'
 import { useRepeatedAnswer } from '../state/use-answer.ts'
 
@@ -50,7 +51,8 @@ export function PerformancePage() {
   const t = useText()
   const { groupId } = useChain()
   const load = () => callServer<History>(`history?group=${groupId}`)
-  const { value: history, error } = useRepeatedAnswer(load, [groupId], REFRESH_MS)
+  const { value: history, error, isOld } = useRepeatedAnswer(load, [groupId], REFRESH_MS)
+  const isCurrent = !useIsNodeSilent() && !isOld
   return (
     <>
       <PageTitle title={t('performance')} />
@@ -59,7 +61,7 @@ export function PerformancePage() {
       ) : (
         <div class="charts">
           {MEASURES.map((measure) => (
-            <MeasurePanel key={measure.title} measure={measure} history={history} />
+            <MeasurePanel key={measure.title} {...{ measure, history, isCurrent }} />
           ))}
         </div>
       )}
@@ -70,34 +72,34 @@ export function PerformancePage() {
 function MeasurePanel({
   measure,
   history,
+  isCurrent,
 }: {
   readonly measure: Measure
   readonly history: History
+  readonly isCurrent: boolean
 }) {
   const t = useText()
-  const { number } = useFormats()
+  const { number, time } = useFormats()
   const values = measure.of(history)
   const known = values.filter((one) => one !== null)
   const unit = t(measure.unit)
-  const summary = t('chartText', {
-    now: number(known.at(-1) ?? 0, 2),
-    most: number(Math.max(0, ...known), 2),
-    unit,
-  })
+  const [last, most] = [number(known.at(-1) ?? 0, 2), number(Math.max(0, ...known), 2)]
+  const times = history['time'] ?? []
+  const at = values.findLastIndex((one) => one !== null)
+  const summary =
+    isCurrent && at === values.length - 1
+      ? t('chartText', { now: last, most, unit })
+      : t('lastMeasured', { last, time: time(1000 * (times[at] ?? 0)), most, unit })
   return (
     <Panel title={t(measure.title)}>
       {known.length === 0 ? (
-        <p class="empty">{t('noMeasurements')}</p>
+        <p class="empty">{t(times.length < 2 ? 'notMeasured' : 'noMeasurements')}</p>
       ) : (
         <>
           <p class="legend">
             <span class="line">{summary}</span>
           </p>
-          <Chart
-            time={history['time'] ?? []}
-            values={values}
-            label={`${t(measure.title)}: ${summary}`}
-          />
+          <Chart time={times} values={values} label={`${t(measure.title)}: ${summary}`} />
         </>
       )}
     </Panel>

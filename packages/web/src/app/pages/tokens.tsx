@@ -76,7 +76,8 @@ export function TokenPage({ args }: PageProps) {
 /** Hidden assets share one address, and have their totals in the list of tokens. */
 function useTotals(address: string) {
   const { client, height } = useChain()
-  const listed = useAnswer(() => client.index.tokens({ token: address }), [height]).value?.items
+  const listed = useAnswer(() => client.index.tokens({ token: address }), [address], [height]).value
+    ?.items
   const token = listed?.find(({ standard }) => standard !== 'hidden')
   return { token, isNoToken: listed?.length === 0 }
 }
@@ -86,7 +87,11 @@ function Token({ address }: { readonly address: string }) {
   const { number } = useFormats()
   const { client, groupId, height } = useChain()
   const { name = '', symbol = '', decimals } = useTokenDetails(address) ?? {}
-  const { value: known, error } = useAnswer(() => client.index.address({ address }), [height])
+  const { value: known, error } = useAnswer(
+    () => client.index.address({ address }),
+    [address],
+    [height],
+  )
   const { creation } = known ?? {}
   const { token, isNoToken } = useTotals(address)
   return (

@@ -1,3 +1,4 @@
+import { useRef } from 'preact/hooks'
 import { TransferList } from '../parts/chain-lists.tsx'
 import { EventTable } from '../parts/events.tsx'
 import { EvidenceButton } from '../parts/evidence-button.tsx'
@@ -15,22 +16,22 @@ import type { PageProps } from '../state/route.ts'
 import { type FoundTransaction, loadTransaction } from '../state/transaction.ts'
 import { useAnswer } from '../state/use-answer.ts'
 
+const HASH = /^(?:0x)?[0-9a-f]{64}$/i
+
 export function TransactionPage({ args: [hash = ''] }: PageProps) {
   const t = useText()
   const { client, height } = useChain()
-  const found = useAnswer(() => loadTransaction(client, hash), [hash])
+  const kept = useRef<FoundTransaction>(undefined)
   // One that is not in a block yet may be in the next.
-  const isMissing = found.value === undefined && found.error === undefined && !found.isLoading
-  const again = useAnswer(
-    async () => (isMissing ? loadTransaction(client, hash) : undefined),
-    [height],
-  )
-  const value = found.value ?? again.value
+  const load = async () =>
+    HASH.test(hash) ? (kept.current ??= await loadTransaction(client, hash)) : undefined
+  const { value, error, loadedMs } = useAnswer(load, [hash], [kept.current ?? height])
+  const isMissing = loadedMs !== undefined && error === undefined
   return (
     <>
       <PageTitle title={t('transaction')} />
       {value === undefined && isMissing && <p class="empty">{t('noTransaction')}</p>}
-      {value === undefined && !isMissing && <Loading error={found.error} />}
+      {value === undefined && !isMissing && <Loading error={error} />}
       {value !== undefined && <Details {...value} />}
     </>
   )

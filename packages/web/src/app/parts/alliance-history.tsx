@@ -18,8 +18,8 @@ export function HistoryPanel({ view }: { readonly view: AllianceView }) {
   const first = paging.cursor ?? 0
   const end = first + PAGE
   const names = view.members.map(({ displayName }) => displayName).join()
-  const inputs = [view.version, view.invitations.length, names]
-  const { value, error } = useRepeatedAnswer(() => alliance.history(), inputs, REFRESH_MS)
+  const renewals = [view.version, view.invitations.length, names]
+  const { value, error } = useRepeatedAnswer(() => alliance.history(), [], REFRESH_MS, renewals)
   const events = (value ?? []).toReversed()
   const sentence = (event: HistoryEvent): string =>
     language === 'zh'

@@ -20,7 +20,7 @@ export function BlockActivity({ first }: { readonly first: readonly BlockSummary
   const t = useText()
   const chain = useChain()
   const blocks =
-    useAnswer(() => loadBlocks(chain, chain.height, STRIP), [chain.height]).value ?? first
+    useAnswer(() => loadBlocks(chain, chain.height, STRIP), [], [chain.height]).value ?? first
   return (
     <>
       <Figures blocks={blocks} />
@@ -37,7 +37,8 @@ export function BlockActivity({ first }: { readonly first: readonly BlockSummary
 function Figures({ blocks }: { readonly blocks: readonly BlockSummary[] }) {
   const t = useText()
   const { number } = useFormats()
-  const { client, height, nodes } = useChain()
+  const { client, height, nodes, areNodesOld } = useChain()
+  const known = (value?: number | bigint): string => (value === undefined ? '—' : number(value))
   const load = () =>
     Promise.all([
       client.getTotalTransactionCount(),
@@ -45,7 +46,7 @@ function Figures({ blocks }: { readonly blocks: readonly BlockSummary[] }) {
       client.getConsensusStatus(),
     ])
   // Transactions can be pending without a new block.
-  const [count, pending, consensus] = useRepeatedAnswer(load, [height], REFRESH_MS).value ?? []
+  const [count, pending, consensus] = useRepeatedAnswer(load, [], REFRESH_MS, [height]).value ?? []
   const leader = blocks[0]?.header.number === 0 ? undefined : blocks[0]?.leader
   return (
     <div class="figures">
@@ -53,15 +54,15 @@ function Figures({ blocks }: { readonly blocks: readonly BlockSummary[] }) {
       <Figure name={t('lastLeader')} value={<NodeLabel nodeId={leader} />} />
       <Figure
         name={t('transactions')}
-        value={number(count?.txSum ?? 0)}
-        note={t('failedCount', { n: count?.failedTxSum ?? 0 })}
+        value={known(count?.txSum)}
+        note={count && t('failedCount', { n: count.failedTxSum })}
       />
       <Figure name={t('perSecond')} value={number(perSecond(blocks), 1)} note={t('lastMinute')} />
-      <Figure name={t('pending')} value={number(pending ?? 0)} />
+      <Figure name={t('pending')} value={known(pending)} />
       <Figure
         name={t('connectedNodes')}
-        value={number(nodes.length)}
-        note={t('sealerCount', { n: consensus?.sealers.length ?? 0 })}
+        value={known(areNodesOld ? undefined : nodes.length)}
+        note={consensus && t('sealerCount', { n: consensus.sealers.length })}
       />
     </div>
   )
@@ -70,7 +71,7 @@ function Figures({ blocks }: { readonly blocks: readonly BlockSummary[] }) {
 function Figure(props: {
   readonly name: string
   readonly value: ComponentChildren
-  readonly note?: string
+  readonly note?: string | undefined
 }) {
   const { name, value, note } = props
   return (

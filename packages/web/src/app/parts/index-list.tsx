@@ -57,7 +57,8 @@ export function PreviewPanel(props: {
   readonly children: ComponentChildren
 }) {
   const { items, gaps, error, isSearching } = props.pages
-  const isLoading = items === undefined || (isSearching && items.length === 0)
+  const isLoading =
+    items === undefined || ((isSearching || error !== undefined) && items.length === 0)
   return (
     <Panel title={props.title} actions={props.link}>
       {/* Fees are no business, and a row says itself that its amount is hidden. */}
@@ -79,7 +80,7 @@ export function IndexList<TFilter extends PageFilter, T>(props: ListProps<TFilte
       title={title}
       actions={report && hasItems && <ExportButton {...{ query, filter, report }} />}
     >
-      <Loading error={error} isQuiet />
+      {error !== undefined && <Loading error={error} isQuiet={hasItems} />}
       <GapNotices gaps={gaps} />
       {(hasItems || (!isSearching && error === undefined)) && (
         <div class="index-list">

@@ -1,6 +1,8 @@
 import { isBcosError, messageOf } from '@bcos-ts/common/internal'
 import type { ComponentChildren } from 'preact'
 import { useContext, useEffect } from 'preact/hooks'
+import { isUnanswered } from '../net/node-errors.ts'
+import { useIsNodeSilent } from '../state/freshness.ts'
 import { useText } from '../state/language.ts'
 import { SessionContext } from '../state/session.ts'
 
@@ -84,6 +86,9 @@ export function Loading({
   // Only operators can use the English details of a lost connection.
   const isBrief =
     useContext(SessionContext)?.role === 'clerk' && isBcosError(error, 'SDK_NO_CONNECTION')
+  // The frame names this cause once for the whole page.
+  if (useIsNodeSilent() && isUnanswered(error))
+    return isQuiet ? null : <p class="empty">{t('notKnownNow')}</p>
   if (error !== undefined) {
     return (
       <p class="notice bad" role="alert">

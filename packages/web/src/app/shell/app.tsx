@@ -32,6 +32,11 @@ export function App({ token }: { readonly token: string | undefined }) {
     )
   useEffect(() => open(token), [])
   useEffect(() => {
+    if (stage.type !== 'starting' || stage.error === undefined) return undefined
+    const timer = setTimeout(() => open(token), SESSION_MS)
+    return () => clearTimeout(timer)
+  }, [stage])
+  useEffect(() => {
     if (stage.type !== 'open') return undefined
     const follow = (next: Stage): void => {
       if (next.type !== 'open' || JSON.stringify(next.session) !== JSON.stringify(stage.session))

@@ -1,26 +1,32 @@
+import { standardSuite } from '@bcos-ts/crypto'
 import { Client } from '@bcos-ts/sdk'
-import { useMemo, useState } from 'preact/hooks'
+import type { ComponentChildren } from 'preact'
+import { useMemo, useRef, useState } from 'preact/hooks'
 import type { Names } from '../../server/names.ts'
 import { alliance } from '../net/alliance.ts'
 import { PageTransport } from '../net/page-transport.ts'
-import { askServer, callServer } from '../net/server.ts'
+import { askServer, askServerAtOnce, callServer } from '../net/server.ts'
 import { Loading, PageTitle } from '../parts/layout.tsx'
 import { SignerDialog } from '../parts/signer-dialog.tsx'
 import { type Chain, ChainContext, type ChainFacts, loadFacts } from '../state/chain.ts'
+import { isSilent, NodeStateContext } from '../state/freshness.ts'
 import { type Language, useText } from '../state/language.ts'
 import { firstGroup } from '../state/names.ts'
-import { useRoute } from '../state/route.ts'
+import { useNodeState } from '../state/node-state.ts'
+import { type Route, useRoute } from '../state/route.ts'
 import { useSession } from '../state/session.ts'
 import { SignerProvider } from '../state/signer.tsx'
 import { UnlockProvider } from '../state/unlock.tsx'
-import { type Answer, LiveContext, usePeriodic, useRepeatedAnswer } from '../state/use-answer.ts'
+import { type Answer, LiveContext, useRepeatedAnswer } from '../state/use-answer.ts'
+import { FreshnessNotice } from './freshness-notice.tsx'
 import { Header } from './header.tsx'
-import { CurrentPage, Navigation } from './navigation.tsx'
+import { CurrentPage, Navigation, useIsPageOld } from './navigation.tsx'
 
-const POLL_MS = 1000
 /** New groups and neighbours appear after this time. */
 const FACTS_MS = 5000
 const ALLIANCE_MS = 3000
+const NO_NODES: ChainFacts['nodes'] = []
+const NO_NAMES: Names = { groups: [], organisations: [] }
 
 interface ConsoleProps {
   readonly onLanguage: (language: Language) => void
@@ -29,69 +35,117 @@ interface ConsoleProps {
 
 /** Everything behind the login. */
 export function Console(props: ConsoleProps) {
-  const { onLoggedOut } = props
   const [isLive, setLive] = useState(true)
-  const client = useMemo(() => new Client({ transport: new PageTransport(onLoggedOut) }), [])
-  const facts = useRepeatedAnswer(() => loadFacts(client), [], FACTS_MS)
-  const names = useRepeatedAnswer(() => callServer<Names>('names'), [], FACTS_MS)
-  if (facts.value === undefined || names.value === undefined)
-    return <Loading error={facts.error ?? names.error} />
-  const known = { ...facts.value, names: names.value, reloadNames: names.reload }
   return (
     <LiveContext.Provider value={isLive}>
       <UnlockProvider>
-        <Frame {...props} {...{ client, known, setLive }} error={facts.error} />
+        <Frame {...props} setLive={setLive} />
       </UnlockProvider>
     </LiveContext.Provider>
   )
 }
 
-interface FrameProps extends ConsoleProps {
-  readonly client: Client
-  readonly known: ChainFacts & Pick<Chain, 'names' | 'reloadNames'>
-  readonly error: unknown
-  readonly setLive: (isLive: boolean) => void
-}
-
-/** The pages of one group with their surroundings. */
-function Frame(props: FrameProps) {
-  const { hasAlliance } = useSession()
-  const { onLanguage, onLoggedOut, known, setLive } = props
+/** The pages of one group with their surroundings, which need no node. */
+function Frame(props: ConsoleProps & { readonly setLive: (isLive: boolean) => void }) {
+  const { onLanguage, onLoggedOut, setLive } = props
   const t = useText()
   const route = useRoute()
-  const asked = known.groups.find((id) => String(id) === route.group)
-  const isMissing = asked === undefined && route.group !== ''
-  const groupId = asked ?? firstGroup(known.names, known.groups) ?? 1
-  const client = props.client.group(groupId)
-  const { height, error } = useHeight(client)
-  const allianceView = useAgent(hasAlliance, () => alliance.view())
-  const inbox = useAgent(hasAlliance, () => alliance.inbox())
-  const chain: Chain = { ...known, client, groupId, height, hasAlliance, allianceView, inbox }
+  const { chain, node, hasFacts, isMissing, isStarting } = useFrameState(route, onLoggedOut)
   const logOut = async (): Promise<void> => {
     await askServer('logout', {})
     onLoggedOut()
   }
+  if (isStarting) return <Loading error={undefined} />
   return (
-    <ChainContext.Provider value={chain}>
-      <SignerProvider>
-        <a class="skip" href="#content" onClick={skipToContent}>
-          {t('skip')}
-        </a>
-        <Header
-          {...{ setLive, onLanguage }}
-          isNodeDown={error !== undefined}
-          onLogout={() => void logOut()}
-        />
-        <Navigation route={route} />
-        <main id="content" tabIndex={-1}>
-          <Loading error={error ?? props.error} isQuiet />
-          {isMissing && <PageTitle title={t('noSuchGroup', { name: route.group })} />}
-          {!isMissing && height >= 0 && <CurrentPage route={route} />}
-        </main>
-        <SignerDialog />
-      </SignerProvider>
-    </ChainContext.Provider>
+    <NodeStateContext.Provider value={node}>
+      <ChainContext.Provider value={chain}>
+        <SignerProvider>
+          <a class="skip" href="#content" onClick={skipToContent}>
+            {t('skip')}
+          </a>
+          <Header {...{ setLive, onLanguage }} onLogout={() => void logOut()} />
+          <Navigation route={route} />
+          <Main route={route}>
+            <FreshnessNotice onResume={() => setLive(true)} />
+            {isMissing ? (
+              <PageTitle title={t('noSuchGroup', { name: route.group })} />
+            ) : (
+              <CurrentPage {...{ route, hasFacts }} />
+            )}
+          </Main>
+          <SignerDialog />
+        </SignerProvider>
+      </ChainContext.Provider>
+    </NodeStateContext.Provider>
   )
+}
+
+function Main({
+  route,
+  children,
+}: {
+  readonly route: Route
+  readonly children: ComponentChildren
+}) {
+  return (
+    <main id="content" tabIndex={-1} class={useIsPageOld(route) ? 'old' : undefined}>
+      {children}
+    </main>
+  )
+}
+
+function useFrameState(route: Route, onLoggedOut: () => void) {
+  const { hasAlliance } = useSession()
+  const [first, probe] = useMemo(
+    () =>
+      [
+        new Client({ transport: new PageTransport(onLoggedOut) }),
+        // The question for the height waits behind no other, so a long search does not look like a frozen node.
+        new Client({ transport: new PageTransport(onLoggedOut, askServerAtOnce) }),
+      ] as const,
+    [],
+  )
+  const named = useRepeatedAnswer(() => callServer<Names>('names'), [], FACTS_MS)
+  const names = named.value ?? NO_NAMES
+  const loaded = useRepeatedAnswer(() => loadFacts(first), [], FACTS_MS)
+  const facts = loaded.value ?? assumedFacts(names, route)
+  const asked = facts.groups.find((id) => String(id) === route.group)
+  const groupId = asked ?? firstGroup(names, facts.groups) ?? 1
+  const { height, node } = useNodeState(probe.group(groupId))
+  const chain: Chain = {
+    ...facts,
+    client: first.group(groupId),
+    groupId,
+    height,
+    areNodesOld: loaded.value === undefined || loaded.isOld || isSilent(node),
+    hasAlliance,
+    allianceView: useAgent(hasAlliance, () => alliance.view()),
+    inbox: useAgent(hasAlliance, () => alliance.inbox()),
+    names,
+    reloadNames: named.reload,
+  }
+  const hasEnded = [named, loaded].every((one) => (one.value ?? one.error) !== undefined)
+  const isShown = useRef(false)
+  isShown.current ||= hasEnded || node.kind === 'late'
+  return {
+    chain,
+    node,
+    hasFacts: loaded.value !== undefined && height >= 0,
+    isMissing: loaded.value !== undefined && asked === undefined && route.group !== '',
+    isStarting: !isShown.current,
+  }
+}
+
+/** What the frame goes by until the node has answered. No page that uses the suite is shown before. */
+function assumedFacts(names: Names, { group }: Route): ChainFacts {
+  const typed = /^[1-9]\d{0,4}$/.test(group) ? [Number(group)] : []
+  const groups = [...new Set([...names.groups.map(({ number }) => number), ...typed])]
+  return {
+    groups: groups.length > 0 ? groups : [1],
+    suite: standardSuite,
+    version: { chainId: 0n },
+    nodes: NO_NODES,
+  }
 }
 
 /** Asks the agent regularly. */
@@ -103,26 +157,4 @@ function useAgent<T>(hasAlliance: boolean, ask: () => Promise<T>): Answer<T | un
 function skipToContent(event: Event): void {
   event.preventDefault()
   document.querySelector<HTMLElement>('#content')?.focus()
-}
-
-/** The newest block of a group, -1 before it is known. */
-function useHeight(client: Client): { height: number; error: unknown } {
-  const [state, setState] = useState<{ client: Client; height: number; error: unknown }>({
-    client,
-    height: -1,
-    error: undefined,
-  })
-  const ask = async (): Promise<void> => {
-    try {
-      const height = await client.getBlockNumber()
-      setState((before) => {
-        const isSame = before.client === client && before.height === height
-        return isSame && before.error === undefined ? before : { client, height, error: undefined }
-      })
-    } catch (error) {
-      setState((before) => ({ ...before, error }))
-    }
-  }
-  usePeriodic(ask, POLL_MS, [client])
-  return state.client === client ? state : { height: -1, error: state.error }
 }

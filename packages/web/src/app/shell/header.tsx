@@ -3,6 +3,7 @@ import { useContext, useEffect, useRef, useState } from 'preact/hooks'
 import { Button } from '../parts/buttons.tsx'
 import { optionsOf } from '../parts/form.tsx'
 import { useChain } from '../state/chain.ts'
+import { useIsNodeSilent } from '../state/freshness.ts'
 import { isStopped } from '../state/group-state.ts'
 import { type Language, useFormats, useLanguage, useText } from '../state/language.ts'
 import { groupName } from '../state/names.ts'
@@ -18,7 +19,6 @@ const ANNOUNCE_MS = 20_000
 const STATE_MS = 4000
 
 export function Header(props: {
-  readonly isNodeDown: boolean
   readonly setLive: (isLive: boolean) => void
   readonly onLanguage: (language: Language) => void
   readonly onLogout: () => void
@@ -46,7 +46,7 @@ export function Header(props: {
         {optionsOf(groups, (one) => groupName(names, one, t))}
       </select>
       <SearchField />
-      <Height isNodeDown={props.isNodeDown} />
+      <Height />
       <div class="tools">
         {account !== undefined && (
           <Button text={t('lock')} onClick={lock} title={`0x${account.address}`} />
@@ -96,16 +96,15 @@ function UserMenu({ children }: { readonly children: ComponentChildren }) {
 }
 
 /** The newest block, or why there is no new one. */
-function Height({ isNodeDown }: { readonly isNodeDown: boolean }) {
+function Height() {
+  const isNodeDown = useIsNodeSilent()
   const t = useText()
   const { number } = useFormats()
   const chain = useChain()
   const { client, groupId, height } = chain
-  const stop = useRepeatedAnswer(
-    () => isStopped(chain),
-    [client, chain.allianceView.value],
-    STATE_MS,
-  )
+  const stop = useRepeatedAnswer(() => isStopped(chain), [client], STATE_MS, [
+    chain.allianceView.value,
+  ])
   const latest = useRef(height)
   latest.current = height
   const [announced, setAnnounced] = useState(height)

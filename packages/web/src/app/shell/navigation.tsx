@@ -18,8 +18,10 @@ import { TablesPage } from '../pages/tables.tsx'
 import { TokenPage, TokensPage } from '../pages/tokens.tsx'
 import { TransactionPage } from '../pages/transaction.tsx'
 import { TransactionsPage } from '../pages/transactions.tsx'
+import { Loading, PageTitle } from '../parts/layout.tsx'
 import { onDemand } from '../parts/on-demand.tsx'
 import { useChain } from '../state/chain.ts'
+import { useIsNodeSilent } from '../state/freshness.ts'
 import { useHasDocuments } from '../state/has-documents.ts'
 import { useText } from '../state/language.ts'
 import { useHasRole } from '../state/role.tsx'
@@ -36,6 +38,8 @@ interface Page {
   readonly parent?: string
   /** What the node or the user must have for the page to exist. */
   readonly needs?: 'alliance' | 'administrator' | 'operator' | 'read' | 'pay' | 'manage'
+  /** Whether it is also shown before the node has answered. It must then not use `suite`, `height` or `nodes` as facts. */
+  readonly worksWithoutNode?: true
 }
 
 /** The pages of a file whose code is loaded when the first of them is shown. */
@@ -59,22 +63,32 @@ const PAGES: Readonly<Record<string, Page>> = {
   documents: { view: DocumentsPage, title: 'documentsPage' },
   audit: { view: AuditPage, title: 'audit' },
   rules: { view: business('RulesPage'), title: 'assetsAndRule', needs: 'manage' },
-  inbox: { view: InboxPage, title: 'inbox', needs: 'alliance' },
+  inbox: { view: InboxPage, title: 'inbox', needs: 'alliance', worksWithoutNode: true },
   alliance: { view: administration('AlliancePage'), title: 'alliance', needs: 'alliance' },
   accounts: { view: AccountsPage, title: 'accounts' },
   contracts: { view: ContractsPage, title: 'contracts' },
   tables: { view: TablesPage, title: 'tables' },
   blocks: { view: BlocksPage, title: 'blocks' },
   nodes: { view: NodesPage, title: 'nodes' },
-  performance: { view: administration('PerformancePage'), title: 'performance' },
-  problems: { view: problems('ProblemsPage'), title: 'problems' },
-  upkeep: { view: business('UpkeepPage'), title: 'upkeep', needs: 'operator' },
+  performance: {
+    view: administration('PerformancePage'),
+    title: 'performance',
+    worksWithoutNode: true,
+  },
+  problems: { view: problems('ProblemsPage'), title: 'problems', worksWithoutNode: true },
+  upkeep: {
+    view: business('UpkeepPage'),
+    title: 'upkeep',
+    needs: 'operator',
+    worksWithoutNode: true,
+  },
   settings: {
     view: administration('SettingsPage'),
     title: 'consoleSettings',
     needs: 'administrator',
+    worksWithoutNode: true,
   },
-  password: { view: administration('PasswordPage'), parent: 'settings' },
+  password: { view: administration('PasswordPage'), parent: 'settings', worksWithoutNode: true },
   list: { view: lists('ListPage'), parent: 'desk', needs: 'pay' },
   batch: { view: lists('BatchPage'), parent: 'desk', needs: 'read' },
   statement: { view: business('StatementPage'), parent: 'tokens', needs: 'read' },
@@ -200,8 +214,17 @@ export function Navigation({ route }: { readonly route: Route }) {
   )
 }
 
-export function CurrentPage({ route }: { readonly route: Route }) {
+/** Whether the page shows values of a node that has stopped answering. */
+export function useIsPageOld(route: Route): boolean {
+  const [first, isNodeSilent] = [useFirstPage(), useIsNodeSilent()]
+  return isNodeSilent && pageOf(route.page || first)?.worksWithoutNode !== true
+}
+
+/** `hasFacts`: whether the node has told its height and the facts of the chain. An open page stays when the node falls silent. */
+export function CurrentPage(props: { readonly route: Route; readonly hasFacts: boolean }) {
+  const { route, hasFacts } = props
   const t = useText()
+  const isNodeSilent = useIsNodeSilent()
   const isOffered = useIsOffered()
   const { groupId } = useChain()
   const first = useFirstPage()
@@ -215,8 +238,15 @@ export function CurrentPage({ route }: { readonly route: Route }) {
   }, [key])
   const page = pageOf(name)
   if (page === undefined || !isOffered(name)) return <p class="empty">{t('noSuchPage')}</p>
-  const { view: View } = page
-  return <View key={key} args={route.args} />
+  const { view: View, title = pageOf(page.parent ?? '')?.title } = page
+  if (hasFacts || page.worksWithoutNode) return <View key={key} args={route.args} />
+  if (!isNodeSilent) return <Loading error={undefined} />
+  return (
+    <>
+      <PageTitle title={t(title ?? 'overview')} />
+      <p class="empty">{t('needsNode')}</p>
+    </>
+  )
 }
 
 /** Screen readers read the heading of a new page. One that loads on demand gets it later. Returns what ends the wait. */

@@ -13,8 +13,10 @@ export interface Chain extends ChainFacts {
   /** Of the selected group. */
   readonly client: Client
   readonly groupId: number
-  /** Newest block. Changes while the pages are live. */
+  /** Newest block. Changes while the pages are live. A page that works without the node can get -1, and no `nodes`. */
   readonly height: number
+  /** Whether `nodes` may no longer be those that are connected. */
+  readonly areNodesOld: boolean
   /** Whether the node belongs to an organisation in an alliance. */
   readonly hasAlliance: boolean
   /** What its agent says. */
@@ -35,7 +37,7 @@ export function useChain(): Chain {
 export interface ChainFacts {
   readonly groups: readonly number[]
   readonly suite: CryptoSuite
-  readonly version: ClientVersion
+  readonly version: Pick<ClientVersion, 'chainId'>
   /** The asked node, then the connected ones. */
   readonly nodes: readonly NodeInfo[]
 }
@@ -88,8 +90,9 @@ export function nodeOfAccount({ nodes, names, suite }: Chain, address: string): 
   ]
   return ids.find((id) => {
     if (!/^[0-9a-f]{128}$/.test(id)) return false
-    if (!nodeAccounts.has(id)) nodeAccounts.set(id, to0x(suite.address(fromHex(id))))
-    return nodeAccounts.get(id) === address.toLowerCase()
+    const key = `${suite.name} ${id}`
+    if (!nodeAccounts.has(key)) nodeAccounts.set(key, to0x(suite.address(fromHex(id))))
+    return nodeAccounts.get(key) === address.toLowerCase()
   })
 }
 

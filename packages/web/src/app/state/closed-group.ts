@@ -2,7 +2,7 @@
  * The members of a closed group and the rights of accounts, as its chain has them.
  * @module
  */
-import { bareHex, isBcosError } from '@bcos-ts/common/internal'
+import { bareHex } from '@bcos-ts/common/internal'
 import {
   type AccountRight,
   type ClosedGroup,
@@ -13,6 +13,7 @@ import {
 } from '@bcos-ts/protocol/internal'
 import { GroupSignature } from '@bcos-ts/protocol/internal/hidden'
 import { NativeContract } from '@bcos-ts/sdk'
+import { isFailedRequest } from '../net/node-errors.ts'
 import { useChain } from './chain.ts'
 import { useReader } from './signer.tsx'
 import { type Answer, useAnswer, useRepeatedAnswer } from './use-answer.ts'
@@ -35,7 +36,7 @@ export function useClosedGroup(): Answer<ClosedGroup | null> {
     try {
       return decodeClosedGroup(await read(GroupSignature.describe)) ?? null
     } catch (error) {
-      if (isBcosError(error, 'SDK_NO_CONNECTION')) throw error
+      if (isFailedRequest(error)) throw error
       return null
     }
   }
@@ -45,7 +46,7 @@ export function useClosedGroup(): Answer<ClosedGroup | null> {
 /** A right counts only while the member that has given it has that right itself. */
 export function useAccountRight(group: ClosedGroup, address: string): AccountRight | undefined {
   const read = useRead()
-  const { value: rights } = useAnswer(() => read('rightsOf(address)', address), [group])
+  const { value: rights } = useAnswer(() => read('rightsOf(address)', address), [address], [group])
   if (rights === undefined) return undefined
   const origin = bareHex(address)
   const config = (key: string) => (key === rightsKey(origin) ? rights : undefined)

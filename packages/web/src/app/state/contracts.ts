@@ -7,6 +7,7 @@ import { TOKEN_ABIS } from '@bcos-ts/protocol/internal/abi'
 import type { ContractRegistration } from '@bcos-ts/protocol/internal/ports'
 import type { AnyAbi, Client } from '@bcos-ts/sdk'
 import { useEffect, useState } from 'preact/hooks'
+import { isFailedRequest } from '../net/node-errors.ts'
 import { type Chain, useChain } from './chain.ts'
 import { keptContracts } from './kept-contracts.ts'
 
@@ -31,6 +32,8 @@ export interface KnownContract {
 
 interface Entry {
   found: KnownContract | undefined
+  /** Why the last question has no answer. */
+  failure?: Error | undefined
   dueMs: number
   readonly listeners: Set<() => void>
 }
@@ -85,11 +88,24 @@ export async function refreshContract(
 ): Promise<void> {
   const entry = entryOf(chain, address)
   entry.dueMs = Infinity
-  // A node without an index refuses. Pages then show what this browser knows.
-  entry.found = await lookUp(chain.client, address).catch(() => entry.found)
-  const isFinal = entry.found !== undefined && entry.found.origin !== 'token'
+  try {
+    entry.found = await lookUp(chain.client, address)
+    entry.failure = undefined
+  } catch (error) {
+    // A node without an index refuses. Pages then show what this browser knows.
+    entry.failure = isFailedRequest(error) ? error : undefined
+  }
+  const isFinal =
+    entry.failure === undefined && entry.found !== undefined && entry.found.origin !== 'token'
   entry.dueMs = clock.nowMs() + (isFinal ? KNOWN_MS : UNKNOWN_MS)
   for (const listener of entry.listeners) listener()
+}
+
+/** The same for a page that would else say that nothing is known about the contract. Throws when the request fails. */
+export async function loadContract(chain: Chain, address: string): Promise<void> {
+  await refreshContract(chain, address)
+  const { failure } = entryOf(chain, address)
+  if (failure !== undefined) throw failure
 }
 
 function contractAt(chain: Chain, address: string): KnownContract | undefined {

@@ -1,6 +1,7 @@
 import type { AllianceView, ParticipantView } from '@bcos-ts/alliance/internal'
 import { getConsensusProgress, type ResultOf } from '@bcos-ts/protocol/internal/methods'
 import { ask } from '@bcos-ts/sdk/internal'
+import { isUnknownMethod } from '../net/node-errors.ts'
 import type { Chain } from './chain.ts'
 import type { TextName } from './language.ts'
 
@@ -14,7 +15,12 @@ export type Sealer = Progress['sealers'][number]
 
 /** What the next block waits for. It is empty for nodes of other implementations, which do not report it. */
 export async function loadProgress(client: Chain['client']): Promise<Partial<Progress>> {
-  return (await ask(client, getConsensusProgress).catch(() => null)) ?? {}
+  try {
+    return (await ask(client, getConsensusProgress)) ?? {}
+  } catch (error) {
+    if (isUnknownMethod(error)) return {}
+    throw error
+  }
 }
 
 /** What the agent says about the selected group. */

@@ -6,6 +6,7 @@ import { systemClock } from '@bcos-ts/common'
 import { NativeContract } from '@bcos-ts/sdk'
 import { useMemo } from 'preact/hooks'
 import { HIDDEN_ADDRESS } from '../hidden/read-hidden.ts'
+import { isUnknownMethod } from '../net/node-errors.ts'
 import { useChain } from './chain.ts'
 import { useReader } from './signer.tsx'
 import { useAnswer, useRepeatedAnswer } from './use-answer.ts'
@@ -68,5 +69,5 @@ export function useOpenOffers(): number | undefined {
   }
   const { value, error } = useRepeatedAnswer(count, [client], OFFERS_MS)
   // Other panels of the page say that the index is missing.
-  return error === undefined ? value : (value ?? 0)
+  return isUnknownMethod(error) ? 0 : value
 }

@@ -5,7 +5,7 @@
 import type { IndexGap, IndexPage, PageFilter } from '@bcos-ts/protocol/ports'
 import type { Client, TokenDetails } from '@bcos-ts/sdk'
 import { Audit, GapList } from '@bcos-ts/sdk/internal/audit'
-import { useEffect, useState } from 'preact/hooks'
+import { useEffect, useMemo, useState } from 'preact/hooks'
 import { useChain } from './chain.ts'
 import { useAnswer } from './use-answer.ts'
 
@@ -26,12 +26,11 @@ export interface IndexPages<T> {
   readonly move: (step: -1 | 1) => void
 }
 
-interface Shown<T> {
-  readonly key: string
-  readonly items?: readonly T[]
-  readonly gaps?: readonly IndexGap[]
+interface Found<T> {
+  readonly items: readonly T[]
+  readonly gaps: readonly IndexGap[]
+  /** Absent while the search goes on. */
   readonly next?: string | null
-  readonly error?: unknown
 }
 
 /** The first page follows new blocks. The filter must stay the same while the component is shown. */
@@ -42,48 +41,38 @@ export function useIndexPages<TFilter extends PageFilter, T>(
 ): IndexPages<T> {
   const { height } = useChain()
   const [cursors, setCursors] = useState<readonly string[]>([])
-  const [shown, setShown] = useState<Shown<T>>({ key: '' })
-  const [loading, setLoading] = useState({ isBusy: true, height })
-  const key = cursors.join()
-  // A search is not started again for a new block before it has ended.
-  const wantedHeight = cursors.length > 0 || loading.isBusy ? loading.height : height
-  useEffect(() => {
-    let isCurrent = true
-    const isRefresh = shown.key === key && shown.items !== undefined
-    const load = async (): Promise<void> => {
-      const items: T[] = []
-      const gaps = new GapList()
-      let cursor = cursors.at(-1)
-      do {
-        const page = await query({ ...filter, cursor, limit: size - items.length })
-        if (!isCurrent) return
-        items.push(...page.items)
-        gaps.add(page.gaps)
-        cursor = page.next ?? undefined
-        const isDone = cursor === undefined || items.length >= size
-        if (isDone || !isRefresh)
-          setShown({ key, items: [...items], gaps: gaps.all, ...(isDone && { next: page.next }) })
-      } while (cursor !== undefined && items.length < size)
+  const [, setTurn] = useState(0)
+  const search = useMemo<{ isOver: boolean; soFar?: Found<T> }>(
+    () => ({ isOver: false }),
+    [cursors],
+  )
+  useEffect(() => () => void (search.isOver = true), [search])
+  const load = async (): Promise<Found<T>> => {
+    const items: T[] = []
+    const gaps = new GapList()
+    for (let cursor = cursors.at(-1); ;) {
+      const page = await query({ ...filter, cursor, limit: size - items.length })
+      items.push(...page.items)
+      gaps.add(page.gaps)
+      if (page.next === null || items.length >= size || search.isOver)
+        return { items, gaps: gaps.all, next: page.next }
+      cursor = page.next
+      search.soFar = { items: [...items], gaps: gaps.all }
+      setTurn((before) => before + 1)
     }
-    setLoading({ isBusy: true, height: wantedHeight })
-    void load()
-      .catch((error: unknown) => isCurrent && setShown({ key, error }))
-      .finally(() => isCurrent && setLoading({ isBusy: false, height: wantedHeight }))
-    return () => {
-      isCurrent = false
-    }
-  }, [key, wantedHeight])
-  const { items, gaps = [], next, error } = shown
+  }
+  const { value, error } = useAnswer(load, [search], [cursors.length === 0 && height])
+  const { items, gaps = [], next } = value ?? search.soFar ?? {}
   return {
     items,
     gaps,
     error,
-    isSearching: shown.key !== key || (next === undefined && error === undefined),
+    isSearching: value === undefined && error === undefined,
     number: cursors.length + 1,
     hasNext: typeof next === 'string',
     move: (step) => {
-      if (shown.key !== key) return
-      setCursors(step < 0 || typeof next !== 'string' ? cursors.slice(0, -1) : [...cursors, next])
+      if (step < 0) setCursors(cursors.slice(0, -1))
+      else if (typeof next === 'string') setCursors([...cursors, next])
     },
   }
 }
@@ -99,9 +88,5 @@ export function auditOf(client: Client): Audit {
 
 export function useTokenDetails(address: string): TokenDetails | undefined {
   const { client } = useChain()
-  const { value } = useAnswer(
-    async () => ({ address, ...(await auditOf(client).token(address)) }),
-    [client, address],
-  )
-  return value?.address === address ? value : undefined
+  return useAnswer(() => auditOf(client).token(address), [client, address]).value
 }

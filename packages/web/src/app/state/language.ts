@@ -6,6 +6,7 @@ import { AUDIT_TEXTS } from '../texts/audit.ts'
 import { COMMON_TEXTS } from '../texts/common.ts'
 import { CONTRACT_TEXTS } from '../texts/contracts.ts'
 import { DOCUMENT_TEXTS } from '../texts/documents.ts'
+import { FRESHNESS_TEXTS } from '../texts/freshness.ts'
 import { HIDDEN_TEXTS } from '../texts/hidden.ts'
 import { INBOX_TEXTS } from '../texts/inbox.ts'
 import { OVERVIEW_TEXTS } from '../texts/overview.ts'
@@ -21,6 +22,7 @@ const TEXTS = {
   ...AUDIT_TEXTS,
   ...CONTRACT_TEXTS,
   ...DOCUMENT_TEXTS,
+  ...FRESHNESS_TEXTS,
   ...INBOX_TEXTS,
   ...OVERVIEW_TEXTS,
   ...SENTENCE_TEXTS,

@@ -41,18 +41,20 @@ export function useService<TPath extends keyof Reads>(
   periodMs = REFRESH_MS,
 ): Answer<Reads[TPath]> {
   const { groupId, height } = useChain()
-  const inputs = [groupId, path, JSON.stringify(query), useContext(ChangesContext)]
-  const last = useMemo<{ value?: Reads[TPath]; height?: number; idle: number }>(
+  const [inputs, changes] = [[groupId, path, JSON.stringify(query)], useContext(ChangesContext)]
+  const last = useMemo<{ value?: Reads[TPath]; height?: number | undefined; idle: number }>(
     () => ({ idle: 0 }),
-    inputs,
+    [...inputs, changes],
   )
   const load = async (): Promise<Reads[TPath]> => {
     last.idle = last.height === height && !OFF_CHAIN.has(path) ? last.idle + 1 : 0
     // The first turn after a block asks too, because the index and the content of documents follow it.
     if (last.value !== undefined && last.idle > 0 && last.idle % IDLE_TURNS !== 1) return last.value
+    // After a failure, the kept value must not pass for a new answer.
+    last.height = undefined
     const value = await readService(groupId, path, query)
     Object.assign(last, { value, height })
     return value
   }
-  return useRepeatedAnswer(load, inputs, periodMs)
+  return useRepeatedAnswer(load, inputs, periodMs, [changes])
 }

@@ -154,6 +154,8 @@ export const FINDINGS_ZH: Readonly<Record<string, string>> = {
   noAnswer: 'JSON-RPC 端口 {port} 上没有节点应答',
   otherNode: '另一个节点 {id}… 在 JSON-RPC 端口 {port} 上应答',
   answers: '正在运行，并在 JSON-RPC 端口 {port} 上应答',
+  portsAndDataCheck: '端口和数据',
+  mayStart: '节点可能正要启动，因此只在手动检查时才检查',
   notRunning: '节点没有运行',
   hasEnded: '节点启动后已自行退出',
   isStopped: '节点已停止',

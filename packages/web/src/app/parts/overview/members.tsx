@@ -5,8 +5,9 @@ import { memberColour } from '../../state/colours.ts'
 import { participantsOf, roleName, runningGroup } from '../../state/group-state.ts'
 import { type TextName, useText } from '../../state/language.ts'
 import { useAnswer } from '../../state/use-answer.ts'
-import { Badge, Loading, Panel } from '../layout.tsx'
+import { Loading, Panel } from '../layout.tsx'
 import { Dot, MemberName, NodeLabel, PageLink } from '../references.tsx'
+import { ConnectionBadge } from '../status.tsx'
 
 const ORDER: readonly TextName[] = ['sealer', 'writer', 'observer']
 
@@ -33,9 +34,10 @@ export function GroupMembersPanel() {
 
 function Organisations({ view }: { readonly view: AllianceView }) {
   const t = useText()
+  const { groupId, allianceView } = useChain()
   return (
     <ul class="entries">
-      {participantsOf(view, useChain().groupId)
+      {participantsOf(view, groupId)
         .toSorted((one, other) => ORDER.indexOf(roleName(one)) - ORDER.indexOf(roleName(other)))
         .map(({ name, ...part }) => {
           const member = view.members.find((one) => one.name === name)
@@ -44,6 +46,7 @@ function Organisations({ view }: { readonly view: AllianceView }) {
             <Entry
               key={name}
               role={roleName(part)}
+              isOld={allianceView.isOld}
               isOnline={
                 member?.isIndirect === true || standby?.isOnline === true || member?.isOnline
               }
@@ -62,9 +65,10 @@ function Organisations({ view }: { readonly view: AllianceView }) {
 
 function Nodes() {
   const chain = useChain()
-  const { client, nodes } = chain
+  const { client, nodes, areNodesOld } = chain
   const { value, error } = useAnswer(
     () => Promise.all([client.getSealerList(), client.getObserverList()]),
+    [client],
     [nodes],
   )
   if (value === undefined) return <Loading error={error} />
@@ -78,6 +82,7 @@ function Nodes() {
           <Entry
             key={nodeId}
             role={sealers.includes(nodeId) ? 'sealer' : 'observer'}
+            isOld={areNodesOld}
             isOnline={nodes.some((one) => one.nodeId === nodeId)}
           >
             <NodeLabel nodeId={nodeId} />
@@ -90,17 +95,16 @@ function Nodes() {
 function Entry(props: {
   readonly role: TextName
   readonly isOnline: boolean | undefined
+  readonly isOld: boolean
   readonly children: ComponentChildren
 }) {
   const t = useText()
-  const { role, isOnline, children } = props
+  const { role, isOnline, isOld, children } = props
   return (
     <li>
       <span class="list">{children}</span>
       <small>{t(role)}</small>
-      {isOnline !== undefined && (
-        <Badge tone={isOnline ? 'good' : 'bad'}>{t(isOnline ? 'online' : 'offline')}</Badge>
-      )}
+      {isOnline !== undefined && <ConnectionBadge isConnected={isOnline} isOld={isOld} isMember />}
     </li>
   )
 }

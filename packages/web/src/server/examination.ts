@@ -1,0 +1,40 @@
+/**
+ * Examines the node for the page of problems.
+ * @module
+ */
+import { withoutSecrets } from './backups.ts'
+import type { Problem } from './problem.ts'
+
+/** `isUnattended`: no user has asked, so the examination must not disturb a node that is about to start. */
+export type Examine = (options?: { readonly isUnattended: boolean }) => Promise<readonly Problem[]>
+
+/**
+ * Runs one examination at a time. Those who ask during one share the next, because the running one may have begun before
+ * what they ask about.
+ */
+export function sharedExamination(
+  examine: Examine,
+): (isUnattended: boolean) => Promise<readonly Problem[]> {
+  let running: Promise<unknown> = Promise.resolve()
+  let next: { isUnattended: boolean; readonly found: Promise<readonly Problem[]> } | undefined
+  const run = async (): Promise<readonly Problem[]> => {
+    const isUnattended = next?.isUnattended === true
+    next = undefined
+    // Every viewer reads them, and those about backups name a bucket.
+    return JSON.parse(JSON.stringify(await examine({ isUnattended }), hideSecrets))
+  }
+  return (isUnattended) => {
+    next ??= { isUnattended, found: running.then(run) }
+    next.isUnattended &&= isUnattended
+    running = next.found.catch(() => {})
+    return next.found
+  }
+}
+
+/** For the alerts, which look by themselves. */
+export function unattended(examine: Examine | undefined): Examine | undefined {
+  return examine && (() => examine({ isUnattended: true }))
+}
+
+const hideSecrets = (_: string, value: unknown): unknown =>
+  typeof value === 'string' ? withoutSecrets(value) : value
