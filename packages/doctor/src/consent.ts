@@ -4,8 +4,9 @@
  */
 import type { ConsentView } from '@bcos-ts/alliance/internal'
 import { type Finding, ok, warning } from './finding.ts'
+import { say } from './messages.ts'
 
-const CHECK = 'consent to a new root key'
+const CHECK = say('consentCheck')
 
 /** `ownKey` is the recovery key in the present recovery file of the organisation. */
 export function checkConsent(
@@ -16,11 +17,7 @@ export function checkConsent(
   const problem = problemOfRules(consent) ?? problemOfMandate(folder, consent, ownKey)
   if (problem !== undefined) return problem
   if (consent.isBeingReplaced === true)
-    return warning(
-      CHECK,
-      'somebody asks to take the place of this organisation with a new root key',
-      'Unless that is you, tell your trustee at once not to consent, and ask the banks to decline it.',
-    )
+    return warning(CHECK, say('consentIsAsked'), say('consentIsAskedRemedy'))
   const { recoveryKey, trustee, groupsBehind } = consent
   if (groupsBehind.length > 0) {
     return warning(
@@ -30,11 +27,7 @@ export function checkConsent(
     )
   }
   if (trustee?.isChosen === false) return unchosenTrustee(folder, trustee.name, recoveryKey)
-  if (trustee === undefined)
-    return ok(
-      CHECK,
-      'only the recovery file gives it; "bcos-ts alliance trustee NAME" prepares for the loss of that file',
-    )
+  if (trustee === undefined) return ok(CHECK, say('consentByFile'))
   const byFile = recoveryKey === undefined ? '' : 'the recovery file or '
   return ok(CHECK, `only ${byFile}the trustee ${trustee.name} gives it`)
 }
@@ -51,16 +44,12 @@ function unchosenTrustee(folder: string, name: string, recoveryKey: string | und
 function problemOfRules(consent: ConsentView): Finding | undefined {
   const { obstacle, groupsWithoutRule: groups } = consent
   if (obstacle !== undefined)
-    return warning(
-      CHECK,
-      'a vote alone can replace this organisation',
-      `To change that, ${obstacle}.`,
-    )
+    return warning(CHECK, say('consentNotNeeded'), `To change that, ${obstacle}.`)
   if (groups.length === 0) return undefined
   return warning(
     CHECK,
-    `in these groups, a vote alone can take the property of this organisation: ${groups.join(', ')}`,
-    `For each of them, a bank runs: bcos-ts extension propose consent -g ${groups[0]} --folder alliance`,
+    say('consentWithoutRule', { groups: groups.join(', ') }),
+    say('consentWithoutRuleRemedy', { group: groups[0] }),
   )
 }
 
@@ -74,10 +63,10 @@ function problemOfMandate(
   if (recoveryKey === undefined && trustee === undefined) {
     return warning(
       CHECK,
-      'the alliance knows neither a recovery key nor a trustee of this organisation',
+      say('consentByNobody'),
       ownKey === undefined
-        ? `bcos-ts alliance backup --backup-to DIR --folder ${folder}, or ${name}`
-        : 'The agent names them when the partners have joined. Repeat this then.',
+        ? say('consentByNobodyRemedy', { folder, name })
+        : say('consentAwaitsPartners'),
     )
   }
   const still = trustee === undefined ? '' : `; the trustee ${trustee.name} can give it`

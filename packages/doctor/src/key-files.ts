@@ -7,8 +7,9 @@ import { messageOf } from '@bcos-ts/common/internal'
 import { findPlainFiles } from '@bcos-ts/provision/internal/encrypt'
 import { memberKeyId, pathIn } from '@bcos-ts/shell/internal/secrets'
 import { type Finding, ok, warning, wrong } from './finding.ts'
+import { say } from './messages.ts'
 
-const CHECK = 'plain keys'
+const CHECK = say('plainKeysCheck')
 const SHOWN_MAX = 20
 
 /** One finding. It needs no key manager. */

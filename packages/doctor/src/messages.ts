@@ -3,6 +3,7 @@
  * @module
  */
 import type { ExtensionName } from '@bcos-ts/protocol'
+import { PRODUCTION_TEXTS } from './production-texts.ts'
 
 const TEXTS = {
   error: '{message} ({code})',
@@ -392,9 +393,9 @@ const TEXTS = {
     'Change the address or the port in config.ini; the node.N lines of the others name the P2P port too. "ss -ltnp" shows which process holds a port, "ip addr" which addresses this machine has.',
 }
 
-type Code = keyof typeof TEXTS
+type Code = keyof typeof TEXTS | keyof typeof PRODUCTION_TEXTS
 
-export const MESSAGES: Readonly<Record<Code, string>> = TEXTS
+export const MESSAGES: Readonly<Record<Code, string>> = { ...TEXTS, ...PRODUCTION_TEXTS }
 
 /** A text of a finding, in a form that can be translated. */
 export interface Message {

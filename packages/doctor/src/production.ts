@@ -27,8 +27,12 @@ import { checkBackups } from './backups.ts'
 import { checkConsent } from './consent.ts'
 import { failed, type Finding, ok, warning } from './finding.ts'
 import { checkKeyFiles } from './key-files.ts'
+import { say } from './messages.ts'
 import { checkQuotas } from './quotas.ts'
 import { checkService, checkTwinService } from './service.ts'
+
+const AGENT = say('agentCondition')
+const SEALERS = say('sealersCondition')
 
 /**
  * The conditions of production for the folder of an organisation. It is ready when all of them are `ok`. `health` is what
@@ -59,7 +63,7 @@ export async function examineConditions(
   return {
     ...(isWaiting(filesOf(folder).node, clock.nowMs())
       ? {
-          sealers: [ok('sealers', 'the doctor of the twin that runs counts them')],
+          sealers: [ok(SEALERS, 'the doctor of the twin that runs counts them')],
           service: checkTwinService(folder),
         }
       : { ...(await checkMembership(folder)), service: await checkService(folder, clock) }),
@@ -87,7 +91,7 @@ function checkLauncher(
   program: string | undefined,
   machine: Machine,
 ): readonly Finding[] {
-  const [check, launched] = ['release after a restart', launchedProgram(folder)]
+  const [check, launched] = [say('launcherCheck'), launchedProgram(folder)]
   if (program === undefined || launched === undefined) return []
   const other = findProgramSettings(folder, machine).find(
     (one) => !existsSync(one.program) || realpathSync(one.program) !== program,
@@ -102,10 +106,10 @@ function checkLauncher(
       ),
     ]
   }
-  if (launched === program) return [ok(check, 'the scripts start this one')]
+  if (launched === program) return [ok(check, say('launcherSame'))]
   const { stopAll, startAll } = filesOf(folder)
-  const remedy = `To upgrade, run as the owner of the folder: sh ${stopAll}; BCOS_TS=${program} sh ${startAll}`
-  return [warning(check, `the scripts start ${launched}, and not this program`, remedy)]
+  const remedy = say('launcherRemedy', { stopAll, program, startAll })
+  return [warning(check, say('launcherOther', { launched }), remedy)]
 }
 
 function checkHealth(health: readonly Finding[]): readonly Finding[] {
@@ -115,23 +119,22 @@ function checkHealth(health: readonly Finding[]): readonly Finding[] {
 }
 
 async function checkMembership(folder: string): Promise<Conditions> {
-  const remedy = `Run sh ${filesOf(folder).startAll}, and repeat this.`
+  const remedy = say('startAndRepeat', { script: filesOf(folder).startAll })
   try {
     const view = await connectAgent(folder).view()
     if (view.phase !== 'member') {
       const detail = `this organisation is not a member now (${view.phase})`
       return {
-        agent: [warning('agent', detail, 'bcos-ts alliance members shows what it waits for.')],
+        agent: [warning(AGENT, detail, 'bcos-ts alliance members shows what it waits for.')],
       }
     }
-    if (view.members.length === 0)
-      return { agent: [warning('agent', 'it has not read the list of members', remedy)] }
+    if (view.members.length === 0) return { agent: [warning(AGENT, say('membersUnread'), remedy)] }
     const { problem, ledger, groups } = view
     const own = [{ ...ledger, name: 'group 1', number: 1 }, ...groups].filter(
       ({ chain }) => chain !== undefined,
     )
     return {
-      agent: problem === undefined ? [] : [warning('agent', problem, 'Read agent/nohup.out.')],
+      agent: problem === undefined ? [] : [warning(AGENT, problem, say('readAgentLog'))],
       sealers: sealersIn(view),
       consent: consentIn(folder, view),
       quotas: await checkQuotas(folder, own),
@@ -139,7 +142,7 @@ async function checkMembership(folder: string): Promise<Conditions> {
   } catch (error) {
     if (!isBcosError(error)) throw error
     return {
-      agent: [warning('agent', 'it does not answer, so sealers and quotas are not known', remedy)],
+      agent: [warning(AGENT, say('agentUnasked'), remedy)],
     }
   }
 }
@@ -161,10 +164,10 @@ function sealersIn({ ledger, groups, members, self }: AllianceView): readonly Fi
   const few = [{ name: '1', ...ledger, members: [] }, ...own].filter((one) => one.needsAllSealers)
   const unknown = own.filter(({ chain }) => chain === undefined).map(({ name }) => name)
   if (few.length === 0 && unknown.length > 0) {
-    const detail = `they are not known, because this node does not answer for ${unknown.join(', ')}`
-    return [warning('sealers', detail, 'See "bcos-ts group list", and repeat this later.')]
+    const detail = say('sealersUnknown', { groups: unknown.join(', ') })
+    return [warning(SEALERS, detail, say('sealersUnknownRemedy'))]
   }
-  if (few.length === 0) return [ok('sealers', 'every group continues without any one of them')]
+  if (few.length === 0) return [ok(SEALERS, say('sealersSuffice'))]
   const neutral = members.filter(
     ({ isObserver, memberKind }) => isObserver === true && memberKind !== 'participant',
   )
@@ -176,28 +179,28 @@ function sealersIn({ ledger, groups, members, self }: AllianceView): readonly Fi
     })
     const name = second === undefined ? (only?.name ?? 'NAME') : 'NAME'
     return warning(
-      `sealers of group ${group.name}`,
-      'it stops while any one of them is down',
-      `A group needs four. Add members, or let a regulator or a neutral member seal: bcos-ts group promote ${name} ${group.name} --witness`,
+      say('sealersOfGroup', { group: group.name }),
+      say('sealersAllNeeded'),
+      say('sealersAllNeededRemedy', { name, group: group.name }),
     )
   })
 }
 
 const STARTERS = {
-  systemd: 'systemd starts node and agent, also after a crash',
-  cron: 'cron starts node and agent',
-  kubernetes: 'Kubernetes starts the pod',
+  systemd: say('startedBySystemd'),
+  cron: say('startedByCron'),
+  kubernetes: say('startedByKubernetes'),
 } as const
 
 function checkAutostart(folder: string, machine: Machine): Finding {
-  const check = 'start after a reboot'
+  const check = say('autostartCheck')
   const found = findAutostart(folder, machine)
   if (found.kind === 'login') {
-    const detail = `the unit starts only when ${found.user} logs in`
+    const detail = say('startedAtLogin', { user: found.user })
     return warning(check, detail, `loginctl enable-linger ${found.user}`)
   }
   return found.kind === 'none'
-    ? warning(check, 'nothing starts node and agent', `bcos-ts autostart ${folder}`)
+    ? warning(check, say('startedByNothing'), `bcos-ts autostart ${folder}`)
     : ok(check, STARTERS[found.kind])
 }
 
@@ -207,25 +210,33 @@ function checkOpenPorts(folder: string): readonly Finding[] {
   try {
     const { http, channel, access, tls } = readNodeFolder(filesOf(folder).config).config.rpc
     const found: Finding[] = []
-    const who = isLoopback(http.host) ? 'every user of this machine' : 'whoever reaches it'
-    const check = `JSON-RPC port ${http.port}`
+    const isLocal = isLoopback(http.host)
+    const check = say('rpcPortCondition', { port: http.port })
     if (access === undefined) {
-      found.push(warning(check, `${who} reads all groups and the metrics without a login`, close))
+      found.push(warning(check, say(isLocal ? 'openToUsers' : 'openToAll'), close))
     } else if (access.anonymous.methods.length > 0) {
       const rights = access.anonymous.methods.join(',')
-      found.push(warning(check, `${who} has the rights ${rights} without a login`, close))
+      found.push(warning(check, say(isLocal ? 'rightsOfUsers' : 'rightsOfAll', { rights }), close))
     }
     if (tls === undefined && !isLoopback(http.host)) {
-      const remedy = 'Set rpc.tls_cert and rpc.tls_key, or rpc.jsonrpc_listen_ip=127.0.0.1.'
-      found.push(warning(check, 'tokens and data cross the network without TLS', remedy))
+      const remedy = say('withoutTlsRemedy')
+      found.push(warning(check, say('withoutTls'), remedy))
     }
     if (isEveryAddress(channel.host)) {
-      const remedy = `${close}, or set rpc.channel_listen_ip to an internal address.`
-      found.push(warning(`Channel port ${channel.port}`, 'it is open to every network', remedy))
+      const remedy = say('channelOpenRemedy', { close })
+      found.push(
+        warning(say('channelPortCondition', { port: channel.port }), say('channelOpen'), remedy),
+      )
     }
-    return found.length > 0 ? found : [ok('ports', 'every client must log in')]
+    return found.length > 0 ? found : [ok(say('portsCondition'), say('portsClosed'))]
   } catch (error) {
     if (!isBcosError(error)) throw error
-    return [warning('ports', 'they are not known, because config.ini is unreadable', error.message)]
+    return [
+      warning(
+        say('portsCondition'),
+        'they are not known, because config.ini is unreadable',
+        error.message,
+      ),
+    ]
   }
 }

@@ -8,7 +8,8 @@ import { readNodeFolder } from '@bcos-ts/node/internal'
 import { filesOf, urlOfNode } from '@bcos-ts/provision/internal/organisation'
 import { Client, Documents, httpTransport } from '@bcos-ts/sdk'
 import { localTokenOf } from '@bcos-ts/shell/internal'
-import { type Finding, ok, warning } from './finding.ts'
+import { type Finding, ok, type Text, warning } from './finding.ts'
+import { say } from './messages.ts'
 import { TIMEOUT_MS } from './node-rpc.ts'
 
 /** A larger quota needs a vote, which takes time. */
@@ -47,29 +48,22 @@ async function quotasIn(client: Client, group: string): Promise<readonly Finding
   const member = rules && (await documents.member())
   if (rules === undefined || member === undefined) return []
   const used = await documents.usedBy(member)
-  const sent = judgeQuota(
-    `quota for documents in ${group}`,
-    used,
-    rules.quotaBytes,
-    'setDocumentLimits',
-  )
+  const sent = judgeQuota(say('quotaSent', { group }), used, rules.quotaBytes, 'setDocumentLimits')
   const { retainedBytes } = (await documents.retention()) ?? {}
   if (retainedBytes === undefined) return [sent]
   const kept = await documents.retainedOf(member)
   return [
     sent,
-    judgeQuota(
-      `quota for erased documents in ${group}`,
-      kept,
-      retainedBytes,
-      'setDocumentRetention',
-    ),
+    judgeQuota(say('quotaErased', { group }), kept, retainedBytes, 'setDocumentRetention'),
   ]
 }
 
-function judgeQuota(check: string, used: number, quota: number, command: string): Finding {
-  const detail = `${Math.ceil(used / MEBIBYTE)} of ${Math.ceil(quota / MEBIBYTE)} MiB are used`
+function judgeQuota(check: Text, used: number, quota: number, command: string): Finding {
+  const detail = say('quotaUsed', {
+    used: Math.ceil(used / MEBIBYTE),
+    quota: Math.ceil(quota / MEBIBYTE),
+  })
   return used <= USED_MAX * quota
     ? ok(check, detail)
-    : warning(check, detail, `Ask the banks to vote for more, with ${command} in the console.`)
+    : warning(check, detail, say('quotaRemedy', { command }))
 }

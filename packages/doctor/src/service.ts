@@ -16,9 +16,10 @@ import {
 } from '@bcos-ts/shell/internal'
 import { isLocked, unlockAndOpen } from '@bcos-ts/shell/internal/secrets'
 import { type Finding, ok, warning } from './finding.ts'
+import { say } from './messages.ts'
 import { listOf } from './node-rpc.ts'
 
-const CHECK = 'service'
+const CHECK = say('serviceCondition')
 const DELIVERY_MS = 600_000
 
 export async function checkService(folder: string, clock: Clock): Promise<readonly Finding[]> {
@@ -57,9 +58,9 @@ async function checkUsers(folder: string, clock: Clock): Promise<readonly Findin
       return [await checkConsole(folder), ...alerts.flatMap((one) => checkDelivery(one, clock))]
     const hasUsers = userFiles.some((path) => existsSync(resolve(folder, path)))
     if (!hasUsers && alerts.length === 0 && !places.some(hasLogins))
-      return [ok(CHECK, 'it needs no web console, because it has no users or webhooks')]
-    const remedy = `End the console that runs, and repeat its command with --keep: bcos-ts web ${folder} --keep`
-    return [warning(CHECK, 'nothing starts the web console, the API and the webhooks', remedy)]
+      return [ok(CHECK, say('consoleNotNeeded'))]
+    const remedy = say('consoleNotKeptRemedy', { folder })
+    return [warning(CHECK, say('consoleNotKept'), remedy)]
   } catch (error) {
     if (isLocked(error)) return [warning(CHECK, messageOf(error), 'Start the key manager.')]
     // A parser would quote the file, which has secrets.
@@ -87,7 +88,7 @@ async function checkConsole(folder: string): Promise<Finding> {
     !existsSync(memberPath(folder, 'serviceAddress'))
   )
     return warning(CHECK, 'it has not started', `"bcos-ts balance -d ${folder}" says why.`)
-  return ok(CHECK, `the web console answers at ${new URL(link).origin}`)
+  return ok(CHECK, say('consoleAnswers', { origin: new URL(link).origin }))
 }
 
 function checkDelivery(alert: unknown, clock: Clock): readonly Finding[] {

@@ -5,6 +5,7 @@
 import type { Api, Page, Problem } from '@bcos-ts/service/internal'
 import { type Refusal, RefusalError } from '../state/causes.ts'
 import { inTurn } from './connections.ts'
+import { ServerFailure } from './node-errors.ts'
 import { memberOf } from './server.ts'
 
 export type Query = Readonly<Record<string, string | number | boolean | undefined>>
@@ -61,6 +62,8 @@ export async function fetchService(url: string, request?: RequestInit): Promise<
   const response = await fetch(url, request)
   if (response.ok) return response
   const refusal = refusalIn(await response.json().catch(() => ({})))
+  if (request === undefined && response.status >= 500 && refusal.code === undefined)
+    throw new ServerFailure(`status ${response.status}`)
   throw new RefusalError({ ...refusal, message: refusal.message || `status ${response.status}` })
 }
 

@@ -7,7 +7,7 @@ import { systemClock } from '@bcos-ts/common'
 import { createContext } from 'preact'
 import { useCallback, useContext, useEffect, useMemo, useRef, useState } from 'preact/hooks'
 import { isFailedRequest, isUnknownMethod } from '../net/node-errors.ts'
-import { type Lack, reportLack } from './freshness.ts'
+import { type Lack, reportLack, useIsNodeSilent } from './freshness.ts'
 
 /** A renewal is overdue after this time, or after its period if that is longer. */
 const PATIENCE_MS = 5000
@@ -130,6 +130,11 @@ export function useAnswer<T>(
   latest.current = question
   useEffect(() => () => question.end(), [question])
   useEffect(() => question.ask(), [question, ...renewals])
+  const isNodeSilent = useIsNodeSilent()
+  useEffect(() => {
+    // The service words a silent node as a refusal, whose next try can be a minute away.
+    if (!isNodeSilent && question.state.error !== undefined) question.ask()
+  }, [isNodeSilent])
   const reload = useCallback(() => latest.current.ask(), [])
   return { ...question.state, reload }
 }

@@ -1,5 +1,8 @@
+import { CONDITIONS_ZH } from './conditions.ts'
+
 /** 节点检查结果的简体中文文本，键为 `@bcos-ts/doctor` 的消息代码。英文文本随检查结果一起返回。 */
 export const FINDINGS_ZH: Readonly<Record<string, string>> = {
+  ...CONDITIONS_ZH,
   error: '错误 {code}：{message}',
   errorRemedy: '请运行 bcos-ts explain {code} 查看原因和处理方法。',
   peerConnected: '已连接，{issuer} 的 {node}，{protocol}，{curve}',
