@@ -5,6 +5,7 @@
 import { isBcosError } from '@bcos-ts/common/internal'
 
 const NO_METHOD: ReadonlySet<unknown> = new Set([-32_601, -100_010])
+const INTERNAL_ERROR = -32_603
 
 /** C++ nodes answer so for traces and for the index, as does a node without an index. */
 export function isUnknownMethod(error: unknown): boolean {
@@ -29,12 +30,13 @@ export function isFailedRequest(error: unknown): error is Error {
   return isUnanswered(error) || (isBcosError(error, 'SDK_RPC_ERROR') && !isUnknownMethod(error))
 }
 
-/** `undefined` if the node answers with an error, as when it has no such block, method or index. */
+/** `undefined` if the node refuses, as when it has no such block, method or index. A failure of the node is thrown. */
 export async function unlessRefused<T>(answer: Promise<T>): Promise<T | undefined> {
   try {
     return await answer
   } catch (error) {
-    if (isBcosError(error, 'SDK_RPC_ERROR')) return undefined
+    if (isBcosError(error, 'SDK_RPC_ERROR') && error.details['rpcCode'] !== INTERNAL_ERROR)
+      return undefined
     throw error
   }
 }

@@ -56,25 +56,27 @@ export function ActionsPanel() {
       {page?.isStored === false && <p class="notice warning">{t('settingsNotStored')}</p>}
       <Loading error={error} isQuiet={page !== undefined} />
       <div class="action-log">
-        <ItemTable
-          label={t('actionLog')}
-          items={page?.actions ?? []}
-          columns={[
-            [t('time'), ({ time }) => time && formats.time(Date.parse(time))],
-            [t('logUser'), ({ user }) => <bdi>{userText(t, user)}</bdi>],
-            [t('action'), ({ action }) => actionText(t, action)],
-            [
-              t('details'),
-              ({ details = {} }) =>
-                Object.entries(details).map(([name, value]) => (
-                  <div key={name} class="code">
-                    {name}: <bdi>{value}</bdi>
-                  </div>
-                )),
-            ],
-            [t('logAddress'), ({ address }) => address, 'minor'],
-          ]}
-        />
+        {page !== undefined && (
+          <ItemTable
+            label={t('actionLog')}
+            items={page.actions}
+            columns={[
+              [t('time'), ({ time }) => time && formats.time(Date.parse(time))],
+              [t('logUser'), ({ user }) => <bdi>{userText(t, user)}</bdi>],
+              [t('action'), ({ action }) => actionText(t, action)],
+              [
+                t('details'),
+                ({ details = {} }) =>
+                  Object.entries(details).map(([name, value]) => (
+                    <div key={name} class="code">
+                      {name}: <bdi>{value}</bdi>
+                    </div>
+                  )),
+              ],
+              [t('logAddress'), ({ address }) => address, 'minor'],
+            ]}
+          />
+        )}
       </div>
       <CursorPager label={t('logPages')} paging={paging} next={page?.next} />
     </Panel>

@@ -44,7 +44,9 @@ export function AlertsPanel({ onChange }: { readonly onChange: () => void }) {
     <Panel title={t('alerts')}>
       <p>{t('alertsText')}</p>
       <Loading error={error} isQuiet />
-      <AlertTable alerts={view?.alerts ?? []} isBusy={task.isBusy} send={send} onEdit={setEdited} />
+      {view !== undefined && (
+        <AlertTable alerts={view.alerts} isBusy={task.isBusy} send={send} onEdit={setEdited} />
+      )}
       {edited !== '' && (
         <SettingForm
           key={edited}

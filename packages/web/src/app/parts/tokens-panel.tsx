@@ -36,7 +36,7 @@ export function TokensPanel({ onChange }: { readonly onChange: () => void }) {
     <Panel title={t('apiTokens')}>
       <p>{t('apiTokensText')}</p>
       <Loading error={tokens.error} isQuiet />
-      <TokenTable tokens={tokens.value ?? []} send={send} />
+      {tokens.value !== undefined && <TokenTable tokens={tokens.value} send={send} />}
       {made !== undefined && (
         <InputField
           label={t('apiTokenOf', { name: made.name })}
