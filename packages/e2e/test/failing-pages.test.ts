@@ -129,7 +129,7 @@ describe.skipIf(reason !== undefined)(`pages when something fails${note}`, () =>
 
   afterEach(async () => {
     await page.unrouteAll({ behavior: 'ignoreErrors' })
-    expect(crashes.splice(0)).toEqual([])
+    if (crashes.length > 0) throw new Error(crashes.splice(0).join('\n'))
   })
 
   afterAll(async () => {
@@ -158,10 +158,12 @@ describe.skipIf(reason !== undefined)(`pages when something fails${note}`, () =>
     await untilCurrent(name)
   }
 
-  const TITLE = '%s tells failed requests and a frozen node, and recovers'
-  it.each([...SAMPLES])(TITLE, failAndFreeze)
+  it.each([...SAMPLES])('%s tells failed requests and a frozen node, and recovers', failAndFreeze)
   describe('all other pages', { tags: 'long' }, () => {
-    it.each(PAGES.filter((name) => !SAMPLES.has(name)))(TITLE, failAndFreeze)
+    it.each(PAGES.filter((name) => !SAMPLES.has(name)))(
+      '%s tells failed requests and a frozen node, and recovers',
+      failAndFreeze,
+    )
   })
 
   it('has the verdict of doctor, and takes no short text for an address', async () => {
