@@ -2,8 +2,9 @@
  * Checks the backups of an organisation, from what its agent has noted.
  * @module
  */
-import { spawnSync } from 'node:child_process'
+import { execFile } from 'node:child_process'
 import { statSync } from 'node:fs'
+import { promisify } from 'node:util'
 import { isBucketAddress } from '@bcos-ts/chain-data/internal'
 import type { Clock } from '@bcos-ts/common'
 import { isOrganisation, readSettings } from '@bcos-ts/provision/internal/organisation'
@@ -26,7 +27,7 @@ const CHECK = say('backupsCheck')
  * The first finding is `ok` only if a recent complete backup was read back. Further ones name its weaknesses.
  * There are none for a further node, and for a folder that is no organisation.
  */
-export function checkBackups(folder: string, clock: Clock): readonly Finding[] {
+export async function checkBackups(folder: string, clock: Clock): Promise<readonly Finding[]> {
   try {
     if (!isOrganisation(folder) || readSettings(folder).furtherNodeOf !== undefined) return []
     const settings = readBackupSettings(folder)
@@ -35,7 +36,7 @@ export function checkBackups(folder: string, clock: Clock): readonly Finding[] {
     const status = readBackupStatus(folder)
     return [
       checkAge(folder, settings, status, clock.nowMs()),
-      ...checkPlace(folder, settings),
+      ...(await checkPlace(folder, settings)),
       ...checkKeys(folder, status),
       ...checkGroups(status),
       ...checkErasures(status),
@@ -76,11 +77,11 @@ function checkAge(
     : ok(CHECK, say('backupsRecent', { minutes, place: file.destination }))
 }
 
-function checkPlace(
+async function checkPlace(
   folder: string,
   { file: { destination: place } }: BackupSettings,
-): readonly Finding[] {
-  if (isBucketAddress(place) || diskOf(place) !== String(statSync(folder).dev)) return []
+): Promise<readonly Finding[]> {
+  if (isBucketAddress(place) || (await diskOf(place)) !== String(statSync(folder).dev)) return []
   return [
     warning(
       say('backupPlaceCheck'),
@@ -97,11 +98,13 @@ function checkGroups({ elsewhere = [] }: BackupStatus): readonly Finding[] {
 }
 
 /** Another process asks, because a mount may hang. The agent reports a destination that cannot be reached. */
-function diskOf(path: string): string {
+function diskOf(path: string): Promise<string> {
   const words = ['--print', 'String(fs.statSync(process.argv[1]).dev)', '--', path]
   const options = { encoding: 'utf8', timeout: MOUNT_MS, killSignal: 'SIGKILL' } as const
-  const { status, stdout } = spawnSync(process.execPath, words, options)
-  return status === 0 ? stdout.trim() : ''
+  return promisify(execFile)(process.execPath, words, options).then(
+    ({ stdout }) => stdout.trim(),
+    () => '',
+  )
 }
 
 function checkKeys(

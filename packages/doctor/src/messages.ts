@@ -3,6 +3,7 @@
  * @module
  */
 import type { ExtensionName } from '@bcos-ts/protocol'
+import { PRODUCTION_TEXTS } from './production-texts.ts'
 
 const TEXTS = {
   error: '{message} ({code})',
@@ -173,6 +174,8 @@ const TEXTS = {
   noAnswer: 'no node answers at JSON-RPC port {port}',
   otherNode: 'another node, {id}…, answers at JSON-RPC port {port}',
   answers: 'runs, and answers at JSON-RPC port {port}',
+  portsAndDataCheck: 'ports and data',
+  mayStart: 'they are examined only on request, because the node may be about to start',
   notRunning: 'the node does not run',
   hasEnded: 'it was started, and has ended by itself',
   isStopped: 'the node is stopped',
@@ -390,9 +393,9 @@ const TEXTS = {
     'Change the address or the port in config.ini; the node.N lines of the others name the P2P port too. "ss -ltnp" shows which process holds a port, "ip addr" which addresses this machine has.',
 }
 
-type Code = keyof typeof TEXTS
+type Code = keyof typeof TEXTS | keyof typeof PRODUCTION_TEXTS
 
-export const MESSAGES: Readonly<Record<Code, string>> = TEXTS
+export const MESSAGES: Readonly<Record<Code, string>> = { ...TEXTS, ...PRODUCTION_TEXTS }
 
 /** A text of a finding, in a form that can be translated. */
 export interface Message {

@@ -42,10 +42,8 @@ const { folder, clock, backups } = member
 const owner = { folder, name: 'bank', suite: 'standard' } as const
 const VIEWING = 'keys/viewing.pem'
 const newest = () => readBackup(member.keys, {}, clock)
-const findings = () =>
-  checkBackups(folder, clock)
-    .map(({ state, detail }) => `${state} ${detail}`)
-    .join('\n')
+const findings = async () =>
+  (await checkBackups(folder, clock)).map(({ state, detail }) => `${state} ${detail}`).join('\n')
 
 function damage(file: string): void {
   const bytes = readFileSync(file)
@@ -108,7 +106,7 @@ describe('a backup', () => {
       expect((await newest()).damaged).toEqual([])
     }
     expect(member.stored().filter((file) => /backups.\d+$/.test(file))).toHaveLength(10)
-    expect(findings()).toContain('warning missing or damaged on this machine: cert/ca.key')
+    expect(await findings()).toContain('warning missing or damaged on this machine: cert/ca.key')
     rmSync(member.machine, { recursive: true })
     await member.recover()
     expect([member.read('cert/ca.key'), member.read(ACCOUNT), member.read('notes.txt')]).toEqual([
@@ -138,7 +136,7 @@ describe('a backup', () => {
       await member.backUp()
       member.write(path, damaged)
       await member.backUp()
-      expect(findings()).toContain(`missing or damaged on this machine: ${path}`)
+      expect(await findings()).toContain(`missing or damaged on this machine: ${path}`)
       await member.recover()
       expect(JSON.parse(member.read(path))).toEqual(settings)
       expect(member.read(`${path}.former`)).toBe(damaged)
@@ -207,7 +205,7 @@ describe('a backup', () => {
   it('names a key in an HSM as missing', async () => {
     member.write('keys/hsm.key', 'pkcs11:token=bank;object=key\n')
     await member.backUp()
-    expect(findings()).toContain('missing, because they are in an HSM: keys/hsm.key')
+    expect(await findings()).toContain('missing, because they are in an HSM: keys/hsm.key')
   })
 })
 
@@ -263,15 +261,15 @@ describe('a destination that is gone', () => {
   it('is visible, and the schedule goes on when it is back', async () => {
     const schedule = newSchedule()
     await schedule.check()
-    expect(findings()).toMatch(
+    expect(await findings()).toMatch(
       /^ok complete and read back 0 minutes ago.*\nwarning .* on the same disk/,
     )
     renameSync(backups, away)
     clock.advance(DAY_MS)
-    expect(findings()).toContain('warning the last complete one is 1440 minutes old')
+    expect(await findings()).toContain('warning the last complete one is 1440 minutes old')
     await member.addDocument(2, 'the second invoice')
     await schedule.check()
-    expect(findings()).toContain('its disk is not mounted')
+    expect(await findings()).toContain('its disk is not mounted')
     expect(member.read('node0/backup.status')).toMatch(/^failing/)
     renameSync(away, backups)
     clock.advance(60_000)

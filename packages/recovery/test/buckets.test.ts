@@ -24,8 +24,8 @@ async function moveToBucket(habits: Partial<MockBucket> = {}): Promise<MockBucke
 }
 
 const newest = () => readBackup(member.keys, { skipsDamaged: true }, clock)
-const keepsErased = (): boolean =>
-  checkBackups(folder, clock).some(({ detail }) => detail.includes('keeps erased'))
+const keepsErased = async (): Promise<boolean> =>
+  (await checkBackups(folder, clock)).some(({ detail }) => detail.includes('keeps erased'))
 
 it('writes anew what has gone into cold storage, and never returns to an older backup', async () => {
   const bucket = await moveToBucket()
@@ -77,10 +77,13 @@ it('continues under a retention policy, and removes what that releases', async (
   let last = await member.backUp()
   for (let i = 0; i < 11; i++) last = await repository.commit(last)
   await member.backUp()
-  expect(keepsErased()).toBe(true)
+  expect(await keepsErased()).toBe(true)
   bucket.isLocked = (key) => !old.has(key)
   await member.backUp()
-  expect([keepsErased(), (await repository.numbers()).at(-1)]).toEqual([false, index.number + 1])
+  expect([await keepsErased(), (await repository.numbers()).at(-1)]).toEqual([
+    false,
+    index.number + 1,
+  ])
   expect((await readBackup(member.keys, { number: index.number + 1 }, clock)).damaged).toEqual([])
 })
 
@@ -90,8 +93,8 @@ it('removes the versions of an erased document, and says so while it may not', a
   bucket.fault = (_, __, query) => query.has('versionId') && refuse(403, 'AccessDenied')
   await (await member.documents()).erase(idOf(1))
   await member.backUp()
-  expect([keepsErased(), bucket.versions.size]).toEqual([true, 2])
+  expect([await keepsErased(), bucket.versions.size]).toEqual([true, 2])
   bucket.fault = () => false
   await member.backUp()
-  expect([keepsErased(), bucket.versions.size]).toEqual([false, 0])
+  expect([await keepsErased(), bucket.versions.size]).toEqual([false, 0])
 })

@@ -111,7 +111,8 @@ function StoredRows({ source, choice: { filter }, changes, ...grid }: ShownProps
   const position = paging.cursor ?? ''
   const { value, error } = useAnswer(
     async () => ({ found: await readRows(source, position, { filter, count: PAGE }) }),
-    [position, changes],
+    [position],
+    [changes],
   )
   if (value === undefined) return <Loading error={error} />
   if (value.found === undefined) return <p class="notice warning">{t('noRowList')}</p>
@@ -135,6 +136,7 @@ function SortedRows({ source, choice, changes, ...grid }: ShownProps) {
   const [count, onProgress] = useState(0)
   const { value, error } = useAnswer(
     async () => ({ all: await readAllRows(source, choice, { countMax: SORTED_MAX, onProgress }) }),
+    [],
     [changes],
   )
   const all = value?.all

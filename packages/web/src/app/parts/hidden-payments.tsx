@@ -1,5 +1,5 @@
 import { equalBytes, isBcosError } from '@bcos-ts/common'
-import { csvHead, csvLine } from '@bcos-ts/common/internal'
+import { csvHead, csvLine, csvText, csvValue } from '@bcos-ts/common/internal'
 import type { HiddenBacking, HiddenEvent } from '@bcos-ts/privacy/internal'
 import { selectorOf } from '@bcos-ts/protocol/abi'
 import { HiddenSignature } from '@bcos-ts/protocol/internal/hidden'
@@ -278,8 +278,8 @@ async function saveCsv(client: Client, records: readonly Listed[]): Promise<void
         shownName(asset),
         from,
         to,
-        one.isMovement === false ? '' : String(amount ?? ''),
-        memo,
+        one.isMovement === false ? '' : csvValue(String(amount ?? '')),
+        csvText(memo),
         detailOf(one),
       ])
     })

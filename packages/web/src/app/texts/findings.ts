@@ -1,5 +1,8 @@
+import { CONDITIONS_ZH } from './conditions.ts'
+
 /** 节点检查结果的简体中文文本，键为 `@bcos-ts/doctor` 的消息代码。英文文本随检查结果一起返回。 */
 export const FINDINGS_ZH: Readonly<Record<string, string>> = {
+  ...CONDITIONS_ZH,
   error: '错误 {code}：{message}',
   errorRemedy: '请运行 bcos-ts explain {code} 查看原因和处理方法。',
   peerConnected: '已连接，{issuer} 的 {node}，{protocol}，{curve}',
@@ -154,6 +157,8 @@ export const FINDINGS_ZH: Readonly<Record<string, string>> = {
   noAnswer: 'JSON-RPC 端口 {port} 上没有节点应答',
   otherNode: '另一个节点 {id}… 在 JSON-RPC 端口 {port} 上应答',
   answers: '正在运行，并在 JSON-RPC 端口 {port} 上应答',
+  portsAndDataCheck: '端口和数据',
+  mayStart: '节点可能正要启动，因此只在手动检查时才检查',
   notRunning: '节点没有运行',
   hasEnded: '节点启动后已自行退出',
   isStopped: '节点已停止',

@@ -116,8 +116,9 @@ function TotalsOfAllPages({ view }: { readonly view: View }) {
   const query = { ...filterOf(view), limit: PAGE_MAX }
   const { value, error } = useRepeatedAnswer(
     () => readAllPages((cursor) => readService(groupId, 'receivables', { ...query, cursor })),
-    [useContext(ChangesContext)],
+    [view],
     SUMS_MS,
+    [useContext(ChangesContext)],
   )
   if (value === undefined || error !== undefined) return <Waiting error={error} />
   return <Totals invoices={value.items} />

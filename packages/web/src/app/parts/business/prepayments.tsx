@@ -2,13 +2,17 @@
  * The prepayments that no invoice has claimed.
  * @module
  */
+import { messageOf } from '@bcos-ts/common/internal'
 import type { Operation } from '@bcos-ts/service/internal'
 import { useState } from 'preact/hooks'
 import { fetchService, postOf, serviceUrl } from '../../net/service.ts'
+import { TaskOutcome, useTask } from '../../state/action.tsx'
+import { refusalOf } from '../../state/causes.ts'
 import { useChain } from '../../state/chain.ts'
 import { useHasRight, useService } from '../../state/service.ts'
-import { Button } from '../buttons.tsx'
+import { TaskButton } from '../buttons.tsx'
 import { CursorPager, ItemTable } from '../table.tsx'
+import { causeText } from './cause-text.ts'
 import { Waiting } from './cause.tsx'
 import { CloseButton, DialogButton } from './dialog.tsx'
 import { usePaging, UserText } from './list.tsx'
@@ -27,7 +31,7 @@ export function Prepayments() {
   const items = value.items.filter(({ id }) => !cleared.includes(id))
   if (items.length === 0 && next === undefined && paging.cursors.length === 0) return null
   const clearButton = ({ id }: Operation) =>
-    mayPay && <ClearButton id={id} onDone={() => setCleared([...cleared, id])} />
+    mayPay && <ClearButton id={id} onDone={() => setCleared((before) => [...before, id])} />
   return (
     <div>
       <h3>{b('prepayments')}</h3>
@@ -48,26 +52,39 @@ export function Prepayments() {
 }
 
 function ClearButton({ id, onDone }: { readonly id: string; readonly onDone: () => void }) {
-  const { b } = useWords()
+  const words = useWords()
+  const { b } = words
   const { groupId } = useChain()
-  const [error, setError] = useState<unknown>()
-  const clear = () =>
-    fetchService(serviceUrl(groupId, `prepayments/${id}/clearance`), postOf(null, id)).then(
-      onDone,
-      setError,
-    )
+  const task = useTask()
+  const clear = (): Promise<void> =>
+    task.run(async () => {
+      try {
+        await fetchService(serviceUrl(groupId, `prepayments/${id}/clearance`), postOf(null, id))
+      } catch (error) {
+        return { isGood: false, text: causeText(words, refusalOf(error)) ?? messageOf(error) }
+      }
+      onDone()
+      return { isGood: true, text: '', isEvident: true }
+    })
   return (
-    <DialogButton text={b('clearPrepayment')}>
-      {() => (
-        <>
-          <p>{b('noteClear')}</p>
-          <Waiting error={error} isQuiet />
-          <div class="row">
-            <Button text={b('confirm')} class="main" onClick={clear} />
-            <CloseButton text={b('cancel')} />
-          </div>
-        </>
-      )}
-    </DialogButton>
+    <>
+      <DialogButton text={b('clearPrepayment')}>
+        {(close) => (
+          <>
+            <p>{b('noteClear')}</p>
+            <div class="row">
+              <TaskButton
+                task={task}
+                text={b('confirm')}
+                class="main"
+                onClick={() => clear().then(close)}
+              />
+              <CloseButton text={b('cancel')} />
+            </div>
+          </>
+        )}
+      </DialogButton>
+      <TaskOutcome task={task} />
+    </>
   )
 }

@@ -13,6 +13,7 @@ import { ArgumentFields } from '../argument-fields.tsx'
 import { TaskButton } from '../buttons.tsx'
 import { Checkbox, Form, type FormValues } from '../form.tsx'
 import { Panel } from '../layout.tsx'
+import { ValueField, withCoins } from './value-field.tsx'
 
 const isConstructor = (item: AnyAbi[number]): item is AbiItem => item.type === 'constructor'
 
@@ -23,11 +24,12 @@ export function DeployPanel({ compiled }: { readonly compiled: Compiled }) {
   const isShown = useIsShown()
   const [isPublished, setPublished] = useState(false)
   const { name, abi, code, needsLibraries, source, countsMilliseconds } = compiled
-  const inputs = abi.find(isConstructor)?.inputs ?? []
+  const constructor = abi.find(isConstructor)
+  const inputs = constructor?.inputs ?? []
   const isDeployable = code.length > 0 && !needsLibraries
-  const deploy = ({ text, texts }: FormValues): Promise<void> =>
-    action.run(async (account) => {
-      const { client } = chain
+  const deploy = (form: FormValues): Promise<void> =>
+    action.run(async (signer) => {
+      const [{ client }, { text, texts }, account] = [chain, form, withCoins(signer, form)]
       await assertTimeUnitsFit(client, compiled)
       const args = argumentsOf(inputs, texts('argument'))
       const publish = isPublished
@@ -48,6 +50,7 @@ export function DeployPanel({ compiled }: { readonly compiled: Compiled }) {
       {isDeployable && (
         <Form class="stack" onSend={deploy}>
           <ArgumentFields inputs={inputs} />
+          <ValueField item={constructor} />
           <Checkbox
             isTick
             text={t('publishAbi')}

@@ -20,7 +20,8 @@ export function PublishedList() {
   const { cursor, setCursors } = paging
   const { value, error } = useAnswer(
     () => client.index.contracts({ name: name || undefined, cursor, limit: PAGE }),
-    [name, cursor, height],
+    [name, cursor],
+    [height],
   )
   const search = (text: string): void => {
     setName(text.trim())

@@ -47,7 +47,7 @@ export function useBatchRows(batch: ListBatch): Answer<Page<ListRow>> {
   const kept = useMemo<{ rows?: Page<ListRow> }>(() => ({}), [state, outcome, isRunning])
   const read = async (): Promise<Page<ListRow>> =>
     (!isRunning && kept.rows) || (kept.rows = await readAllRows(groupId, id))
-  return useRepeatedAnswer(read, [kept], REFRESH_MS + progressOf(batch).all * ROW_MS)
+  return useRepeatedAnswer(read, [id], REFRESH_MS + progressOf(batch).all * ROW_MS, [kept])
 }
 
 function csvOf(t: Translate, words: Words, rows: readonly ListRow[]): string {
