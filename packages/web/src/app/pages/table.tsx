@@ -85,11 +85,8 @@ function Rows({ source, columns }: RowsProps) {
           source={source}
           columns={columns}
           row={edited === 'new' ? undefined : edited}
-          onChange={page.reload}
-          onClose={() => {
-            setEdited(undefined)
-            setChanges((before) => before + 1)
-          }}
+          onChange={() => setChanges((before) => before + 1)}
+          onClose={() => setEdited(undefined)}
         />
       )}
     </Panel>
