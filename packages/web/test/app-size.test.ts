@@ -4,9 +4,9 @@ import { gzipSync } from 'node:zlib'
 import { expect, it } from 'vitest'
 
 const APP = join(import.meta.dirname, '..', 'dist', 'app')
-const FIRST_BYTES_MAX = 202_000
-/** With what loads on demand: the first pages of the roles, the pages of lists, the editor, the charts, the prover and the vault of hidden payments, and the caller of the compilers. */
-const BYTES_MAX = 585_000
+const FIRST_BYTES_MAX = 200_000
+/** With what loads on demand: the first pages of the roles, the pages of lists, contracts and tables, the editor, the charts, the prover and the vault of hidden payments, and the caller of the compilers. */
+const BYTES_MAX = 600_000
 /** References of the page, and imports that are not dynamic. */
 const NEEDED = /(?:\b(?:src|href)=|\bfrom\s*|\bimport\s*)["'`](\.\/[^"'`]+)["'`]/g
 

@@ -20,6 +20,6 @@ export async function deployCounter(page: Page, label: string): Promise<void> {
   await add.locator('summary').click()
   await add.getByLabel('amount').fill('5')
   await add.getByRole('button', { name: 'Sign and send' }).click()
-  await add.getByText('Returned 5').waitFor()
+  await add.getByRole('definition').getByText('5', { exact: true }).waitFor()
   await add.getByText('count: 5').waitFor()
 }

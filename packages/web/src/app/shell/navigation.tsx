@@ -6,15 +6,10 @@ import { AddressPage } from '../pages/address.tsx'
 import { AuditPage } from '../pages/audit.tsx'
 import { BlockPage } from '../pages/block.tsx'
 import { BlocksPage } from '../pages/blocks.tsx'
-import { ContractPage } from '../pages/contract.tsx'
-import { ContractsPage } from '../pages/contracts.tsx'
 import { DocumentsPage } from '../pages/documents.tsx'
 import { InboxPage } from '../pages/inbox.tsx'
 import { NodesPage } from '../pages/nodes.tsx'
 import { OverviewPage } from '../pages/overview.tsx'
-import { RowHistoryPage } from '../pages/row-history.tsx'
-import { TablePage } from '../pages/table.tsx'
-import { TablesPage } from '../pages/tables.tsx'
 import { TokenPage, TokensPage } from '../pages/tokens.tsx'
 import { TransactionPage } from '../pages/transaction.tsx'
 import { TransactionsPage } from '../pages/transactions.tsx'
@@ -49,6 +44,7 @@ function pagesOf<TName extends string>(load: () => Promise<Record<TName, Page['v
 
 const administration = pagesOf(() => import('../pages/administration-pages.ts'))
 const business = pagesOf(() => import('../pages/business-pages.ts'))
+const development = pagesOf(() => import('../pages/development-pages.ts'))
 const lists = pagesOf(() => import('../pages/list-pages.ts'))
 const hidden = pagesOf(() => import('../pages/hidden.tsx'))
 const problems = pagesOf(() => import('../pages/problems.tsx'))
@@ -66,8 +62,8 @@ const PAGES: Readonly<Record<string, Page>> = {
   inbox: { view: InboxPage, title: 'inbox', needs: 'alliance', worksWithoutNode: true },
   alliance: { view: administration('AlliancePage'), title: 'alliance', needs: 'alliance' },
   accounts: { view: AccountsPage, title: 'accounts' },
-  contracts: { view: ContractsPage, title: 'contracts' },
-  tables: { view: TablesPage, title: 'tables' },
+  contracts: { view: development('ContractsPage'), title: 'contracts' },
+  tables: { view: development('TablesPage'), title: 'tables' },
   blocks: { view: BlocksPage, title: 'blocks' },
   nodes: { view: NodesPage, title: 'nodes' },
   performance: {
@@ -97,9 +93,9 @@ const PAGES: Readonly<Record<string, Page>> = {
   transaction: { view: TransactionPage, parent: 'transactions' },
   address: { view: AddressPage, parent: 'transactions' },
   token: { view: TokenPage, parent: 'tokens' },
-  rows: { view: RowHistoryPage, parent: 'tables' },
-  contract: { view: ContractPage, parent: 'contracts' },
-  table: { view: TablePage, parent: 'tables' },
+  rows: { view: development('RowHistoryPage'), parent: 'tables' },
+  contract: { view: development('ContractPage'), parent: 'contracts' },
+  table: { view: development('TablePage'), parent: 'tables' },
 }
 
 function pageOf(name: string): Page | undefined {
