@@ -20,7 +20,9 @@ export function listOf(
 export const isWord = ({ type }: AbiParameter): boolean => !/^(?:string|tuple)|\]$/.test(type)
 
 const isBracketed = (text: string): boolean => /^\[[^]*\]$/.test(text)
-const normalised = (text: string): string => text.normalize('NFKC').trim()
+/** Only full-width characters are converted: NFKC would also turn `10¹⁸` into `1018`. */
+const normalised = (text: string): string =>
+  text.replaceAll(/[！-～]/g, (one) => one.normalize('NFKC')).trim()
 
 /** Items are separated by blanks, commas or semicolons. A list of JSON fits too. */
 function wordsOf(typed: string): readonly string[] {
@@ -59,12 +61,17 @@ export function problemOf(parameter: AbiParameter, typed: string): ArgumentProbl
   const { item, length } = listOf(parameter) ?? {}
   if (item === undefined)
     return fits(parameter, text) ? undefined : { kind: 'value', type: parameter.type }
-  if (!isBracketed(text) && /(?<![\da-fx])\d{1,3},\d{3}(?![\da-fx])/i.test(text))
-    return { kind: 'thousands' }
+  if (mayHaveThousands(text)) return { kind: 'thousands' }
   const words = wordsOf(text)
   const wrong = words.findIndex((word) => !fits(item, word))
   if (wrong >= 0) return { kind: 'value', type: item.type, position: wrong + 1 }
   return length === undefined || length === words.length ? undefined : { kind: 'length', length }
+}
+
+/** `[1,250]` and `1 250` are two items, but `[1,000]` and `1 000` are not: no item is written as `000`. */
+function mayHaveThousands(text: string): boolean {
+  if (/(?<![\da-fx])\d{1,3}[,\s]0\d\d(?![\da-fx])/i.test(text)) return true
+  return !isBracketed(text) && /(?<![\da-fx])\d{1,3},\d{3}(?![\da-fx])/i.test(text)
 }
 
 /** The SDK decides, so the form refuses what it would refuse, also an address with a wrong checksum. */

@@ -52,8 +52,8 @@ export const VALUE_TEXTS = {
   listItem: ['Item {n}: {text}', '第 {n} 项：{text}'],
   listLength: ['Enter exactly {n} items.', '请正好输入 {n} 项。'],
   listThousands: [
-    'A comma before three digits could separate thousands or items. Put a blank after each comma, and none into a number.',
-    '三位数字前的逗号可能是千位分隔符，也可能用于分隔各项。请在每个逗号后加空格，数字内部不要加分隔符。',
+    'A comma or blank before three digits could separate thousands or items. Put a comma and a blank between items, and neither into a number.',
+    '三位数字前的逗号或空格可能是千位分隔符，也可能用于分隔各项。请用逗号加空格分隔各项，数字内部不要加分隔符。',
   ],
   readingRows: ['Rows read so far: {n} …', '已读取 {n} 行…'],
   searchGoesOn: [
