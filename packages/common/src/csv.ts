@@ -12,7 +12,7 @@ const BYTE_ORDER_MARK = '\uFEFF'
 const FORMULA = /(?<=^|[;\t\r\n])(?=[ "\u00A0\u3000]*[=+\-@＝＋－＠])|^(?=[\t\r])/gu
 const NUMBER = /^[+-]?\d+(?:\.\d+)?$/
 /** A spreadsheet would drop the zeros of `007`, round a long number, or read `17-3` as a date. */
-const ALTERED = /^(?![1-9]\d{0,10}$)[\d\s.,:/eE%+-]+$/
+const ALTERED = /^(?=\D*\d)(?![1-9]\d{0,10}$)[\d\s.,:/eE%+-]+$/
 
 /** The cell for a text that can look like a number, such as a reference. An apostrophe keeps it a text. */
 export function csvText(text: string | undefined): string {

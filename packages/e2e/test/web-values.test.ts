@@ -20,7 +20,9 @@ const SOURCE = `pragma solidity ^0.8.4;
 contract Shop {
   struct Lot { string product; uint256 grams; }
   error Unknown(address caller);
+  event Packed(Lot[] lots);
   uint256 public paid;
+  function pack(Lot[] memory list) public { emit Packed(list); }
   function caller() public view returns (address who) { return msg.sender; }
   function secret() public view { revert Unknown(msg.sender); }
   function echo(string[] memory texts) public pure returns (string[] memory same) { return texts; }
@@ -116,6 +118,7 @@ describe.skipIf(reason !== undefined).each([
     const field = form.getByLabel('numbers')
     for (const [text, message] of [
       ['1, 1.0000000000000001', 'Item 2: Enter a whole number from 0 to 2^256 − 1'],
+      ['1,,2', 'Item 2: Enter a whole number'],
       ['1,250', 'could separate thousands or items'],
     ] as const) {
       await field.fill(text)
@@ -171,6 +174,17 @@ describe.skipIf(reason !== undefined).each([
     expect(await form.locator('dd').textContent()).toBe(hasCoins ? '1000000000000000001' : '0')
   })
 
+  it('names the members of a struct in the events of an audit, and shows invisible characters', async () => {
+    const { client, account } = test
+    const { abi } = compileText(SOURCE, 'Shop', account.suite.name)
+    const address = path.slice(-42)
+    await new Contract(address, { client, account, abi }).transact('pack', [['\u200B', 7n]])
+    const audit = await pageOf(test, 'audit')
+    await audit.goto(`${test.web.url}#/1/address/${address}`)
+    await audit.getByText(String.raw`[(product: "\u{200b}", grams: 7)]`).waitFor()
+    await audit.close()
+  })
+
   it('words refusals in Chinese', async () => {
     const chinese = await pageOf(test, path, 'zh-CN')
     const form = await opened(chinese, 'secret()')
@@ -185,7 +199,7 @@ describe.skipIf(reason !== undefined).each([
 describe.skipIf(reason !== undefined)('the rows of a table', () => {
   let test: TestConsole
   let page: Page
-  const ODD = ['', '25.50', '007', LONG]
+  const ODD = ['', '25.50', '007', LONG, '1,250.50']
   const amounts = () => page.locator('tbody td:nth-child(2)').allTextContents()
   const saved = async (button: string): Promise<string> => {
     const [file] = await Promise.all([page.waitForEvent('download'), press(page, button)])
@@ -212,10 +226,10 @@ describe.skipIf(reason !== undefined)('the rows of a table', () => {
     await heading.getByRole('button').click()
     await expect.poll(() => heading.getAttribute('aria-sort')).toBe('ascending')
     await heading.getByRole('button').click()
-    await expect.poll(async () => (await amounts()).slice(0, 3)).toEqual([LONG, '199', '198'])
+    await expect.poll(async () => (await amounts()).slice(0, 3)).toEqual([LONG, '1,250.50', '199'])
     const lines = (await saved('Export as CSV')).trimEnd().split('\r\n')
-    expect(lines).toHaveLength(205)
-    expect(lines.slice(1, 3)).toEqual([`k203,'${LONG}`, 'k199,199'])
+    expect(lines).toHaveLength(206)
+    expect(lines.slice(1, 4)).toEqual([`k203,'${LONG}`, `k204,"'1,250.50"`, 'k199,199'])
     expect(lines).toEqual(expect.arrayContaining(["k202,'007", 'k201,25.50']))
     const rows: { amount: string }[] = JSON.parse(await saved('Export as JSON'))
     expect([rows[0], rows.at(-1)]).toEqual([
@@ -228,6 +242,7 @@ describe.skipIf(reason !== undefined)('the rows of a table', () => {
     ['', ['']],
     ['25.5', ['25.50']],
     ['7', ['7']],
+    ['１２５０.５', ['1,250.50']],
   ] as const)('are filtered by %j', async ([value, found]) => {
     await filter(value)
     await expect.poll(amounts).toEqual(found)

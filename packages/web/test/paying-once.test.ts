@@ -86,6 +86,22 @@ describe.skipIf(reason !== undefined)(`payments in a browser${note}`, () => {
     await test?.stop()
   })
 
+  it('returns to the entries of a payment, before its confirmation and after a refusal', async () => {
+    await enterPayment(page, 9_999_999)
+    await button(page, 'Change the entries').click()
+    await button(page, 'Continue').click()
+    await button(page, 'Confirm').click()
+    await sees(dialog(page), /^Not done/)
+    await button(page, 'Change the entries').click()
+    expect(await page.getByLabel('Amount').inputValue()).toBe('9999999')
+    await page.getByLabel('Amount').fill('9')
+    await button(page, 'Continue').click()
+    await button(page, 'Confirm').click()
+    await closeAfter(page, /^Done/)
+    expect(await paidSinceLast()).toBe(9)
+    await page.locator('dialog').waitFor({ state: 'detached' })
+  })
+
   it('names the earlier payment in a second tab, and pays again only when told so', async () => {
     const other = await openTab(context, urlOf('desk'))
     await enterPayment(other, 10)

@@ -47,7 +47,10 @@ export function addDev({ program, terminal, action }: CommandContext): void {
     .option('--host <address>', 'IP address to listen on; in a container: 0.0.0.0', '127.0.0.1')
     .option('-a, --accounts <count>', 'number of accounts', '10')
     .option('-g, --guomi', 'SM2 and SM3')
-    .option('-e, --ethereum', "for today's Solidity, Hardhat, Foundry and wallets")
+    .option(
+      '-e, --ethereum',
+      "for today's Solidity, Hardhat, Foundry and wallets; includes --snapshots",
+    )
     .option('--snapshots', 'for tests: snapshots and time travel, and no index')
     .option('--chain-id <number>', `with --ethereum (default: ${DEV_CHAIN_ID})`)
     .option('--closed-group', 'only the first account writes, and those that it registers')

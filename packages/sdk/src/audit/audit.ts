@@ -29,6 +29,17 @@ const NATIVE: ReadonlyMap<string, TokenDetails> = new Map([
   [`0x${HIDDEN_ASSET_ADDRESS}`, { name: '', symbol: '', decimals: 0 }],
 ])
 
+/** What an audit knows about a token. */
+export interface AuditedToken extends TokenDetails {
+  /** The token is frozen, or its functions exceed the limits of a call. So only the smallest units of an amount are known. */
+  readonly hasUnknownDecimals?: true
+}
+
+/** Whether the token itself is the cause. Any other failure of the node can end, and says nothing about the token. */
+const isUnreadable = (error: unknown): boolean =>
+  isBcosError(error, 'SDK_CALL_FAILED') ||
+  (isBcosError(error, 'SDK_RPC_ERROR') && /\(tx_execute\.call_\w+_limit\)/.test(error.message))
+
 /** Who an account belongs to. */
 export interface Owner {
   /** Empty when it is not known. */
@@ -46,7 +57,7 @@ export class Audit {
   readonly #client: Client
   readonly #ownerOf: (address: string) => Owner | undefined
   readonly #hiddenDecimalsOf: (asset: string) => Promise<number>
-  readonly #tokens = new Map<string, Promise<TokenDetails>>()
+  readonly #tokens = new Map<string, Promise<AuditedToken>>()
   readonly #names = new Map<string, Promise<string>>()
 
   /** Without `hiddenDecimalsOf`, the amounts of hidden assets count smallest units. */
@@ -61,15 +72,14 @@ export class Audit {
   }
 
   /** What a token says about itself, asked once. */
-  token(address: string): Promise<TokenDetails> {
+  token(address: string): Promise<AuditedToken> {
     const native = NATIVE.get(address)
     if (native !== undefined) return Promise.resolve(native)
     return cached(this.#tokens, address, () =>
       tokenDetails(this.#client, address).catch((error: unknown) => {
         // One token whose functions never end must not stop an audit of all.
-        if (!isBcosError(error, 'SDK_RPC_ERROR') || error.details['rpcCode'] !== -32_603)
-          throw error
-        return { name: '', symbol: '', decimals: 0 }
+        if (!isUnreadable(error)) throw error
+        return { name: '', symbol: '', decimals: 0, hasUnknownDecimals: true }
       }),
     )
   }
@@ -87,9 +97,10 @@ export class Audit {
         )
       }
     }
-    const decimals = tokens.map(
-      async (token) => [token, (await this.token(token)).decimals] as const,
-    )
+    const decimals = tokens.map(async (token) => {
+      const known = await this.token(token)
+      return [token, known.hasUnknownDecimals ? undefined : known.decimals] as const
+    })
     return transferFilter(question, new Map(await Promise.all(decimals)))
   }
 
@@ -172,9 +183,9 @@ export class Audit {
     tokenId,
     amount,
   }: TokenBalance | IndexedTransfer): Promise<ReportRow> {
-    const { symbol, decimals } = await this.token(token)
+    const { symbol, decimals, hasUnknownDecimals } = await this.token(token)
     return {
-      amount: formatAmount(amount, decimals),
+      amount: hasUnknownDecimals ? 'unknown' : formatAmount(amount, decimals),
       symbol,
       token,
       standard,

@@ -112,12 +112,14 @@ export const hasLimits = ({ min, max }: Question): boolean =>
 /** `decimals` has the tokens to which the limits apply. */
 export function transferFilter(
   question: Question,
-  decimals: ReadonlyMap<string, number>,
+  decimals: ReadonlyMap<string, number | undefined>,
 ): TransferFilter {
   const field = { any: 'party', paid: 'from', received: 'to', signed: 'sender' }[
     question.part ?? 'any'
   ]
   const limits = Array.from(decimals, ([token, digits]) => {
+    // An amount whose decimals are unknown passes all limits, as a hidden one does.
+    if (digits === undefined) return { token }
     return { token, min: amountOf('min', question, digits), max: amountOf('max', question, digits) }
   })
   return {

@@ -4,7 +4,7 @@
  */
 import { fromUtf8, isBcosError } from '@bcos-ts/common/internal'
 import { decodeAbi, selectorOf } from '@bcos-ts/protocol/abi'
-import { ZERO_ADDRESS } from '@bcos-ts/protocol/internal'
+import { TransactionStatus, ZERO_ADDRESS } from '@bcos-ts/protocol/internal'
 import { addressOf } from '../address.ts'
 import type { Client } from '../client/client.ts'
 
@@ -22,17 +22,16 @@ export interface TokenDetails {
   readonly decimals: number
 }
 
-/** Calls `name`, `symbol` and `decimals`. Texts are cut to 64 visible characters. */
+/**
+ * Calls `name`, `symbol` and `decimals`. Texts are cut to 64 visible characters. Throws `SDK_CALL_FAILED` for a frozen token,
+ * whose decimals cannot be read.
+ */
 export async function tokenDetails(client: Client, address: string): Promise<TokenDetails> {
   const suite = await client.suite()
-  const ask = async (name: string): Promise<Uint8Array> => {
-    const { status, output } = await client.call(
-      ZERO_ADDRESS,
-      addressOf(address),
-      selectorOf(`${name}()`, suite),
-    )
-    return status === 0 ? output : new Uint8Array()
-  }
+  const ask = (name: string): Promise<Uint8Array> =>
+    client
+      .read(ZERO_ADDRESS, addressOf(address), selectorOf(`${name}()`, suite))
+      .catch(unlessLacking)
   const [name, symbol, word] = await Promise.all([ask('name'), ask('symbol'), ask('decimals')])
   const decimals = word.length === WORD_BYTES ? Number(decodeAbi(['uint256'], word)[0]) : 0
   return {
@@ -40,6 +39,16 @@ export async function tokenDetails(client: Client, address: string): Promise<Tok
     symbol: textOf(symbol),
     decimals: decimals > DECIMALS_MAX ? 0 : decimals,
   }
+}
+
+/** A token need not have these functions. */
+function unlessLacking(error: unknown): Uint8Array {
+  if (
+    isBcosError(error, 'SDK_CALL_FAILED') &&
+    error.details['status'] !== TransactionStatus.contractFrozen
+  )
+    return new Uint8Array()
+  throw error
 }
 
 /** Early tokens return `bytes32`. */

@@ -58,16 +58,23 @@ function Batch({ id }: { readonly id: string }) {
 
 function Panels({ batch, onChange }: Props & { readonly onChange: () => void }) {
   const answer = useBatchRows(batch)
+  const rows = answer.value?.items
+  const isChanging = batch.state === 'running' || batch.counts.unknown > 0 || answer.isLoading
+  // The rows are read less often than the counts, and a sum must not contradict them.
+  const isBehind = isChanging && rows !== undefined && !haveCounts(rows, batch)
   return (
     <>
       <div class="columns">
-        <ProgressPanel {...{ batch, onChange }} rows={answer.value?.items} />
+        <ProgressPanel {...{ batch, onChange }} rows={isBehind ? 'behind' : rows} />
         <OrderPanel batch={batch} />
       </div>
       <BatchRowsPanel {...{ batch, answer }} />
     </>
   )
 }
+
+const haveCounts = (rows: readonly ListRow[], { counts }: ListBatch): boolean =>
+  STATUSES.every((status) => rows.filter((row) => row.status === status).length === counts[status])
 
 function Sums({ rows }: { readonly rows: readonly ListRow[] }) {
   const l = useListText()
@@ -117,7 +124,10 @@ function ProgressPanel({
   batch,
   rows,
   onChange,
-}: Props & { readonly rows: readonly ListRow[] | undefined; readonly onChange: () => void }) {
+}: Props & {
+  readonly rows: readonly ListRow[] | 'behind' | undefined
+  readonly onChange: () => void
+}) {
   const l = useListText()
   const { b } = useWords()
   const { groupId } = useChain()
@@ -141,7 +151,8 @@ function ProgressPanel({
             ),
         )}
       </div>
-      {rows !== undefined && <Sums rows={rows} />}
+      {rows === 'behind' && <p class="note">{l('rowsBehind')}</p>}
+      {typeof rows === 'object' && <Sums rows={rows} />}
       {problem !== undefined && (
         <div class="notice bad">
           <Cause {...problem} />

@@ -81,7 +81,7 @@ function CreatePanel({ onCreated }: { readonly onCreated: () => void }) {
   const create = (values: FormValues): void => {
     const text = (name: string): string => values.text(name).trim()
     const fields = text('fields')
-      .split(',')
+      .split(/[,，、]/)
       .map((one) => one.trim())
     void action.run(async (account) => {
       const tables = new Tables(client, account)

@@ -86,13 +86,13 @@ function Token({ address }: { readonly address: string }) {
   const t = useText()
   const { number } = useFormats()
   const { client, groupId, height } = useChain()
-  const { name = '', symbol = '', decimals } = useTokenDetails(address) ?? {}
+  const { name = '', symbol = '', decimals, hasUnknownDecimals } = useTokenDetails(address) ?? {}
   const { value: known, error } = useAnswer(
     () => client.index.address({ address }),
     [address],
     [height],
   )
-  const { creation } = known ?? {}
+  const { creation } = { ...known }
   const { token, isNoToken } = useTotals(address)
   return (
     <>
@@ -109,7 +109,7 @@ function Token({ address }: { readonly address: string }) {
             [t('deployedBy'), creation ? <AddressLink address={creation.sender} /> : undefined],
             [t('tokenStandard'), token ? standardText(token.standard, t) : undefined],
             [t('tokenSymbol'), symbol && <bdi>{symbol}</bdi>],
-            [t('tokenDecimals'), decimals],
+            [t('tokenDecimals'), hasUnknownDecimals ? t('notKnown') : decimals],
             [t('supply'), token ? <Amount token={address} amount={token.supply} /> : undefined],
             [t('holdings'), token ? number(token.balances) : undefined],
             [t('payments'), token ? number(token.transfers) : undefined],

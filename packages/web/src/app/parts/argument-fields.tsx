@@ -45,7 +45,8 @@ function Argument({ parameter, label }: ArgumentProps) {
   return (
     <Field label={label} hint={list === undefined ? type : `${type} ${t('listHint')}`}>
       {type === 'bool' ? (
-        <select name="argument">
+        <select name="argument" required>
+          <option value="">{t('choose')}</option>
           <option>true</option>
           <option>false</option>
         </select>

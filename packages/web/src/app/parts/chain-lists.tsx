@@ -21,7 +21,7 @@ import type { ComponentChildren } from 'preact'
 import { groupedAmount } from '../state/amounts.ts'
 import { isHeartbeat, useChain } from '../state/chain.ts'
 import { useContract } from '../state/contracts.ts'
-import { functionName, withNativeNames } from '../state/decoding.ts'
+import { functionName, parametersOf, withNativeNames } from '../state/decoding.ts'
 import { useHiddenDecimals } from '../state/hidden-assets.ts'
 import { useTokenDetails } from '../state/index-pages.ts'
 import { type Translate, useFormats, useText } from '../state/language.ts'
@@ -216,23 +216,31 @@ function EventName({ event }: { readonly event: IndexedEvent }) {
   return <bdi>{useDecoded(event).event?.slice(0, VALUE_MAX) ?? t('eventWithoutAbi')}</bdi>
 }
 
+/** The page of its transaction shows all arguments of an event. */
+const ARGUMENTS_MAX = 16
+
 function EventValues(props: { readonly event: IndexedEvent }) {
   const event = useDecoded(props.event)
   const raw = [
     ...event.topics.map((value, at) => ({ name: `topic ${at}`, type: '', value })),
     { name: 'data', type: '', value: event.data },
   ]
+  const all = event.arguments ?? raw
+  const parameters = parametersOf(useContract(event.contract)?.abi, event, useChain().suite)
   return (
     <dl class="event-values">
-      {(event.arguments ?? raw).slice(0, 16).map(({ name, type, value }, at) => (
+      {all.slice(0, ARGUMENTS_MAX).map(({ name, type, value }, at) => (
         <NamedValue key={at} name={cut(name || String(at))}>
           {type === 'address' || typeof value === 'object' ? (
-            <Value parameter={{ name, type }} value={value} />
+            <Value parameter={parameters?.[at] ?? { name, type }} value={value} />
           ) : (
             <bdi>{cut(String(value))}</bdi>
           )}
         </NamedValue>
       ))}
+      {all.length > ARGUMENTS_MAX && (
+        <NamedValue name="…">+{all.length - ARGUMENTS_MAX}</NamedValue>
+      )}
     </dl>
   )
 }
@@ -268,6 +276,7 @@ export function Amount(props: {
   readonly amount: string
   readonly asset?: string | undefined
 }) {
+  const t = useText()
   const { token, amount, asset } = props
   const [details, ofAsset] = [useTokenDetails(token), useHiddenDecimals(asset)]
   const decimals = asset === undefined ? details?.decimals : ofAsset
@@ -275,6 +284,7 @@ export function Amount(props: {
   return (
     <span class="amount" title={amount}>
       {groupedAmount(formatAmount(amount, decimals), decimals)}
+      {details?.hasUnknownDecimals && <small> {t('smallestUnits')}</small>}
     </span>
   )
 }

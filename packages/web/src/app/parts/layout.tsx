@@ -92,7 +92,11 @@ export function Loading({
   if (error !== undefined) {
     return (
       <p class="notice bad" role="alert">
-        {isBrief ? t('noConnection') : messageOf(error)}
+        {isBrief
+          ? t('noConnection')
+          : isBcosError(error) || !isUnanswered(error)
+            ? messageOf(error)
+            : t('consoleSilent')}
       </p>
     )
   }

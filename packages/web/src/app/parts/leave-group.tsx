@@ -28,8 +28,11 @@ export function LeaveButton(props: {
     const held = items.filter(({ group }) => group === name)
     if (held.length === 0) return unknown.includes(name) ? [t('holdingsUnknown')] : []
     const lines = held.slice(0, LISTED).map(async ({ account, token, amount }) => {
-      const { symbol, decimals } = await auditOf(client.group(groupId)).token(token)
-      return `${shortText(account)}: ${formatAmount(amount, decimals)} ${symbol || shortText(token)}`
+      const { symbol, decimals, hasUnknownDecimals } = await auditOf(client.group(groupId)).token(
+        token,
+      )
+      const unit = hasUnknownDecimals ? ` ${t('smallestUnits')}` : ''
+      return `${shortText(account)}: ${formatAmount(amount, decimals)}${unit} ${symbol || shortText(token)}`
     })
     return [t('holdingsStay', { n: held.length }), ...(await Promise.all(lines))]
   }

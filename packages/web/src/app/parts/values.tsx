@@ -2,7 +2,7 @@
  * Decoded values and bytes. All of it is text that others have written.
  * @module
  */
-import { to0x, withoutBidi } from '@bcos-ts/common/internal'
+import { to0x } from '@bcos-ts/common/internal'
 import type { AbiParameter, DecodedAbiValue } from '@bcos-ts/protocol/abi'
 import { useState } from 'preact/hooks'
 import { objectNumber } from '../state/contracts.ts'
@@ -43,6 +43,13 @@ interface ValueProps {
   readonly value: DecodedAbiValue
 }
 
+/** An invisible character, which can also reverse the text behind it, is written as its number. */
+const quoted = (value: unknown): string =>
+  JSON.stringify(value).replaceAll(
+    /[\p{C}\p{Zl}\p{Zp}]/gu,
+    (one) => `\\u{${one.codePointAt(0)?.toString(16)}}`,
+  )
+
 /** Texts have quotes, so that one cannot look like several values. */
 export function Value({ parameter = { name: '', type: '' }, value }: ValueProps) {
   const t = useText()
@@ -54,7 +61,7 @@ export function Value({ parameter = { name: '', type: '' }, value }: ValueProps)
     const isUnknown =
       type === '' && typeof value === 'string' && !/^(?:-?\d+|0x[\da-f]*)$/.test(value)
     const isText = isUnknown || (type === 'string' && parameter.indexed !== true)
-    return <LongText text={isText ? withoutBidi(JSON.stringify(value)) : String(value)} />
+    return <LongText text={isText ? quoted(value) : String(value)} />
   }
   if (!type.endsWith(']')) {
     return (

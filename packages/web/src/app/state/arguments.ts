@@ -62,6 +62,11 @@ export function problemOf(parameter: AbiParameter, typed: string): ArgumentProbl
   if (item === undefined)
     return fits(parameter, text) ? undefined : { kind: 'value', type: parameter.type }
   if (mayHaveThousands(text)) return { kind: 'thousands' }
+  const empty = text
+    .split(/[,;、]/)
+    .slice(0, -1)
+    .findIndex((one) => /^\[?\s*$/.test(one))
+  if (empty >= 0) return { kind: 'value', type: item.type, position: empty + 1 }
   const words = wordsOf(text)
   const wrong = words.findIndex((word) => !fits(item, word))
   if (wrong >= 0) return { kind: 'value', type: item.type, position: wrong + 1 }

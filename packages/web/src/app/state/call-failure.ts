@@ -5,6 +5,7 @@ import type { TextName, Translate } from './language.ts'
 
 const OF_STATUS: Readonly<Record<number, TextName>> = {
   [Status.outOfGas]: 'callOutOfGas',
+  [Status.notEnoughCash]: 'callWithoutCoins',
   [Status.permissionDenied]: 'callForbidden',
   [Status.callAddressError]: 'callWithoutContract',
   [Status.contractFrozen]: 'callFrozen',

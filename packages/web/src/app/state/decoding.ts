@@ -93,6 +93,21 @@ export function functionName(
   )?.name
 }
 
+const logOf = ({ topics, data }: IndexedEvent) => ({
+  topics: topics.map((topic) => fromHex(topic)),
+  data: fromHex(data),
+})
+
+/** The parameters of an event with a struct or a list, because the index names neither members nor their types. */
+export function parametersOf(
+  abi: AnyAbi | undefined,
+  event: IndexedEvent,
+  suite: CryptoSuite,
+): readonly AbiParameter[] | undefined {
+  if (event.arguments?.some(({ value }) => typeof value === 'object') !== true) return undefined
+  return decodeLog(abi, logOf(event), suite)?.parameters
+}
+
 /** Decodes an event that the index could not, with the ABI of its native contract. */
 export function withNativeNames(
   abi: AnyAbi | undefined,
@@ -100,8 +115,7 @@ export function withNativeNames(
   suite: CryptoSuite,
 ): IndexedEvent {
   if (abi === undefined || event.event !== null) return event
-  const log = { topics: event.topics.map((topic) => fromHex(topic)), data: fromHex(event.data) }
-  const found = decodeLog(abi, log, suite)
+  const found = decodeLog(abi, logOf(event), suite)
   if (found === undefined) return event
   const values = found.parameters.map(({ name, type }, at) => ({
     name,

@@ -3,7 +3,7 @@
  * @module
  */
 import type { IndexGap, IndexPage, PageFilter } from '@bcos-ts/protocol/ports'
-import type { Client, TokenDetails } from '@bcos-ts/sdk'
+import type { Client } from '@bcos-ts/sdk'
 import { Audit, GapList } from '@bcos-ts/sdk/internal/audit'
 import { useEffect, useMemo, useState } from 'preact/hooks'
 import { useChain } from './chain.ts'
@@ -86,7 +86,7 @@ export function auditOf(client: Client): Audit {
   return audit
 }
 
-export function useTokenDetails(address: string): TokenDetails | undefined {
+export function useTokenDetails(address: string) {
   const { client } = useChain()
   return useAnswer(() => auditOf(client).token(address), [client, address]).value
 }

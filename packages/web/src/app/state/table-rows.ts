@@ -143,14 +143,25 @@ function matches(row: TableRow, { column, operation, value }: RowFilter): boolea
 
 /** `25.5` equals `25.50`. A text with a leading zero, such as `007`, is a code, and equals only itself. */
 function isEqual(a: string, b: string): boolean {
-  const areAmounts = [a, b].every((one) => DECIMAL.test(one) && !/^\s*[+-]?0\d/.test(one))
+  const areAmounts = [a, b]
+    .map(plain)
+    .every((one) => DECIMAL.test(one) && !/^\s*[+-]?0\d/.test(one))
   return a === b || (areAmounts && compareValues(a, b) === 0)
 }
 
 const DECIMAL = /^\s*[+-]?\d+(?:\.\d+)?\s*$/
 
+/** `１，２５０.５` and `1,250.5` are the number `1250.5`, as in the form of a payment. */
+function plain(text: string): string {
+  const narrow = text.replaceAll(/[＋-９]/g, (one) => one.normalize('NFKC'))
+  return /^\s*[+-]?[1-9]\d{0,2}(?:,\d{3})+(?:\.\d+)?\s*$/.test(narrow)
+    ? narrow.replaceAll(',', '')
+    : narrow
+}
+
 /** An address is no number here, although JavaScript reads it as one. */
-export function isNumber(text: string): boolean {
+export function isNumber(typed: string): boolean {
+  const text = plain(typed)
   return DECIMAL.test(text) || /^\s*[+-]?(?:\d+\.?\d*|\.\d+)(?:e[+-]?\d{1,2})?\s*$/i.test(text)
 }
 
@@ -163,7 +174,8 @@ function scaled(text: string, decimals: number): bigint {
 const COLLATOR = new Intl.Collator('en', { numeric: true })
 
 /** Numbers by value, whatever their length. Other text by its letters and groups of digits, which orders dates. */
-export function compareValues(a: string, b: string): number {
+export function compareValues(first: string, second: string): number {
+  const [a, b] = [plain(first), plain(second)]
   if (DECIMAL.test(a) && DECIMAL.test(b)) {
     const decimals = Math.max(...[a, b].map((one) => one.trim().split('.')[1]?.length ?? 0))
     return Math.sign(Number(scaled(a, decimals) - scaled(b, decimals)))

@@ -1,5 +1,6 @@
 /** Texts of questions before an action, and of its outcome. */
 export const ACTION_TEXTS = {
+  changeEntries: ['Change the entries', '返回修改'],
   changeRoleOf: ['Change the role of {name}', '更改 {name} 的角色'],
   deployedAt: ['{name} is deployed at {address}.', '{name} 已部署，地址为 {address}。'],
   earlierActions: ['Actions that you have left', '您已离开的操作'],

@@ -1,5 +1,9 @@
 /** Texts of the pages of lists. They load with those pages. */
 export const LIST_PAGE_TEXTS = {
+  rowsBehind: [
+    'The rows below are older than these counts. They and their sums follow.',
+    '下方各行尚未跟上这些计数，各行及其合计稍后更新。',
+  ],
   aboutCancelling: [
     'Rows that have not begun are not paid. Rows that have begun are finished, and no payment is taken back.',
     '尚未开始的行不再支付。已经开始的行会继续完成，已付的款项不会撤回。',

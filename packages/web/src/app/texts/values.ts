@@ -27,6 +27,9 @@ export const VALUE_TEXTS = {
     'The result does not fit the ABI. The contract at this address may be another one.',
     '返回值与 ABI 不符。该地址上可能是另一个合约。',
   ],
+  callWithoutCoins: ['The account has too few coins for it.', '该账户的原生币不足。'],
+  choose: ['Choose …', '请选择……'],
+  smallestUnits: ['(smallest units)', '（最小单位）'],
   comparedAsKey: ['A key must be exactly this text.', '主键必须与此文本完全一致。'],
   expectedAddress: [
     'Enter 40 hexadecimal digits. In mixed case, they must have the right checksum.',

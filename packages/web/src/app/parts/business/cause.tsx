@@ -2,9 +2,11 @@
  * Shows what the service has refused, or warns of.
  * @module
  */
-import { withoutBidi } from '@bcos-ts/common/internal'
+import { isBcosError, withoutBidi } from '@bcos-ts/common/internal'
 import type { Cause as Fields } from '@bcos-ts/service/internal'
 import { type Refusal, refusalOf } from '../../state/causes.ts'
+import { useIsNodeSilent } from '../../state/freshness.ts'
+import { useText } from '../../state/language.ts'
 import { useHasRole } from '../../state/role.tsx'
 import { COMMAND_USER } from '../../state/session.ts'
 import { codeText } from '../../texts/code-causes.ts'
@@ -39,6 +41,10 @@ export function Cause(props: Refusal & { readonly fallback?: string }) {
 
 /** Shows why the service has not answered, or that its answer is loading. */
 export function Waiting({ error, isQuiet = false }: Parameters<typeof Loading>[0]) {
+  const t = useText()
+  // The frame names this cause once for the whole page.
+  if (useIsNodeSilent() && isBcosError(error, 'SERVICE_UNAVAILABLE'))
+    return isQuiet ? null : <p class="empty">{t('notKnownNow')}</p>
   if (error === undefined) return <Loading {...{ error, isQuiet }} />
   return (
     <div class="notice bad" role="alert">

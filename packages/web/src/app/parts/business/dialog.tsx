@@ -8,21 +8,24 @@ export function Dialog(props: {
   readonly onClose: () => void
   /** For a form that confirms no order: its first field gets the focus, and a double click counts. */
   readonly isPlain?: boolean
+  /** Takes it out of sight, with all that the user has entered. */
+  readonly isHidden?: boolean
   readonly children: ComponentChildren
 }) {
-  const { isPlain = false } = props
+  const { isPlain = false, isHidden = false } = props
   const [dialog, id] = [useRef<HTMLDialogElement>(null), useId()]
   useLayoutEffect(() => {
     const shown = dialog.current
+    if (isHidden) return shown?.close()
     shown?.showModal()
     if (!isPlain) shown?.querySelector('h2')?.focus()
-  }, [])
+  }, [isHidden])
   return (
     <dialog
       ref={dialog}
       class={isPlain ? undefined : 'business'}
       aria-labelledby={id}
-      onClose={props.onClose}
+      onClose={isHidden ? undefined : props.onClose}
       onClickCapture={(event) => {
         // The second click of a double click would hit a button that the user has not seen yet.
         if (isPlain || !isRepeatedClick(event) || !(event.target instanceof HTMLButtonElement))

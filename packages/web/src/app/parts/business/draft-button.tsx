@@ -3,8 +3,14 @@ import { useContext } from 'preact/hooks'
 import type { Draft } from '../../net/orders.ts'
 import { Button } from '../buttons.tsx'
 
+/** A form that keeps its entries out of sight, while the user confirms its draft. */
+export interface KeptForm {
+  readonly reopen: () => void
+  readonly discard: () => void
+}
+
 /** Shows the confirmation of a draft. */
-export const ConfirmContext = createContext<(draft: Draft) => void>(() => {})
+export const ConfirmContext = createContext<(draft: Draft, form?: KeptForm) => void>(() => {})
 
 export function DraftButton(props: {
   readonly draft: Draft

@@ -13,8 +13,8 @@ import { Button } from '../buttons.tsx'
 import { Form, type FormValues, InputField, optionsFrom, SelectField } from '../form.tsx'
 import { Loading } from '../layout.tsx'
 import { Waiting } from './cause.tsx'
-import { CloseButton, DialogButton, type DialogButtonProps } from './dialog.tsx'
-import { ConfirmContext } from './draft-button.tsx'
+import { CloseButton, Dialog, type DialogButtonProps } from './dialog.tsx'
+import { ConfirmContext, type KeptForm } from './draft-button.tsx'
 import { assetText, useWords, type Words } from './words.ts'
 
 /** The lists in a form change seldom. */
@@ -27,8 +27,8 @@ export function useChoices<TPath extends 'assets' | 'balances' | 'links' | 'part
   return { items, error }
 }
 
-/** Closes the dialog of a `FormButton`. A form outside one stays on its page. */
-const DoneContext = createContext<(() => void) | undefined>(undefined)
+/** Hides the dialog of a `FormButton`. A form outside one stays on its page. */
+const HideContext = createContext<(() => KeptForm) | undefined>(undefined)
 
 /** `draftOf` throws an error that says what to correct. */
 export function DraftForm(props: {
@@ -37,13 +37,13 @@ export function DraftForm(props: {
   readonly children: ComponentChildren
 }) {
   const { b } = useWords()
-  const [confirm, onDone] = [useContext(ConfirmContext), useContext(DoneContext)]
+  const [confirm, hide] = [useContext(ConfirmContext), useContext(HideContext)]
   const [problem, setProblem] = useState<unknown>()
   const send = async (values: FormValues): Promise<void> => {
     try {
-      confirm(await props.draftOf(values))
+      const draft = await props.draftOf(values)
       setProblem(undefined)
-      onDone?.()
+      confirm(draft, hide?.())
     } catch (error) {
       setProblem(error)
     }
@@ -55,21 +55,30 @@ export function DraftForm(props: {
       <Waiting error={props.error} isQuiet />
       <div class="row">
         <Button text={b('continue')} class="main" />
-        {onDone !== undefined && <CloseButton text={b('cancel')} />}
+        {hide !== undefined && <CloseButton text={b('cancel')} />}
       </div>
     </Form>
   )
 }
 
 /** A button that opens a form in a dialog. */
-export function FormButton({
-  form,
-  ...button
-}: DialogButtonProps & { readonly form: ComponentChildren }) {
+export function FormButton(props: DialogButtonProps & { readonly form: ComponentChildren }) {
+  const { text, title = text, form } = props
+  const [state, setState] = useState<'closed' | 'open' | 'hidden'>('closed')
+  const [open, close] = [() => setState('open'), () => setState('closed')]
+  const hide = (): KeptForm => {
+    setState((before) => (before === 'open' ? 'hidden' : before))
+    return { reopen: open, discard: close }
+  }
   return (
-    <DialogButton {...button}>
-      {(close) => <DoneContext.Provider value={close}>{form}</DoneContext.Provider>}
-    </DialogButton>
+    <>
+      <Button class={props.class} text={text} onClick={open} />
+      {state !== 'closed' && (
+        <Dialog title={title} isHidden={state === 'hidden'} onClose={close}>
+          <HideContext.Provider value={hide}>{form}</HideContext.Provider>
+        </Dialog>
+      )}
+    </>
   )
 }
 

@@ -21,11 +21,10 @@ import { removeLate, useLateOutcomes, useShowLate } from '../../state/late-outco
 import { ChangesContext } from '../../state/service.ts'
 import { useSession } from '../../state/session.ts'
 import { Button } from '../buttons.tsx'
-import { TransactionLink } from '../references.tsx'
-import { Cause } from './cause.tsx'
 import { CloseButton, Dialog } from './dialog.tsx'
-import { ConfirmContext, DraftButton } from './draft-button.tsx'
+import { ConfirmContext, DraftButton, type KeptForm } from './draft-button.tsx'
 import { waysOn } from './invoice-drafts.ts'
+import { OutcomeNotice, type Stage } from './order-outcome.tsx'
 import { TermsList } from './terms.tsx'
 import { type BusinessText, operationText, useWords } from './words.ts'
 
@@ -47,7 +46,16 @@ export function Orders(props: {
   const unsettled = useOrdersOf(kept).filter(({ key }) => late.get(key)?.onSeen === undefined)
   const [order, setOrder] = useState<Order | undefined>(unsettled[0])
   const [changes, setChanges] = useState(0)
-  const confirm = (draft: Draft): void => setOrder(kept.orderFor(draft))
+  const [form, setForm] = useState<KeptForm>()
+  const confirm = (draft: Draft, from?: KeptForm): void => {
+    if (from !== undefined) setForm(from)
+    setOrder(kept.orderFor(draft))
+  }
+  const leave = (way: keyof KeptForm): void => {
+    form?.[way]()
+    setForm(undefined)
+    setOrder(undefined)
+  }
   return (
     <ConfirmContext.Provider value={confirm}>
       <ChangesContext.Provider value={changes}>
@@ -65,7 +73,8 @@ export function Orders(props: {
             key={order.key}
             {...{ order, kept }}
             onChange={() => setChanges((before) => before + 1)}
-            onOrder={setOrder}
+            onOrder={(next) => (next === undefined ? leave('discard') : setOrder(next))}
+            onBack={form && (() => leave('reopen'))}
           />
         )}
       </ChangesContext.Provider>
@@ -79,9 +88,9 @@ interface DialogProps {
   readonly onChange: () => void
   /** Shows another order instead, or none. */
   readonly onOrder: (order: Order | undefined) => void
+  /** Returns to the form of the order, if it has one. */
+  readonly onBack: (() => void) | undefined
 }
-
-type Stage = OrderProgress | 'asking' | 'sending' | 'notArrived' | 'notKept'
 
 /** The orders whose dialog is open in this tab. */
 const shownKeys = new Set<string>()
@@ -168,7 +177,7 @@ function EarlierNotice({ order: { confirmedMs, firstMs } }: Pick<DialogProps, 'o
 }
 
 function OrderDialog(props: DialogProps) {
-  const { order, kept, onOrder } = props
+  const { order, kept, onOrder, onBack } = props
   const [t, words] = [useText(), useWords()]
   const { b } = words
   const { stage, send, last } = useStage(props)
@@ -203,12 +212,23 @@ function OrderDialog(props: DialogProps) {
           waysOn(order, refusal).map(({ text, draft, isMain }) => (
             <DraftButton text={b(text)} key={text} {...{ draft, isMain }} />
           ))}
+        <BackButton {...{ outcome, onBack }} />
         <CloseButton
           text={stage === 'asking' || stage === 'notArrived' ? b('cancel') : t('close')}
         />
       </div>
     </Dialog>
   )
+}
+
+/** Only an order that has had no effect can be changed. */
+function BackButton({
+  outcome,
+  onBack,
+}: Pick<DialogProps, 'onBack'> & { readonly outcome: string }) {
+  const t = useText()
+  if (onBack === undefined || (outcome !== 'asking' && outcome !== 'never')) return null
+  return <Button text={t('changeEntries')} onClick={onBack} />
 }
 
 function buttonOf({ decision }: Order, stage: Stage): BusinessText | undefined {
@@ -221,49 +241,4 @@ function buttonOf({ decision }: Order, stage: Stage): BusinessText | undefined {
   return isOver && decision === undefined && stage.cause?.invoice === undefined
     ? 'tryAgain'
     : undefined
-}
-
-const AFTER_DONE: Partial<Record<Order['kind'], 'allowed' | 'ordered'>> = {
-  payList: 'allowed',
-  transfer: 'ordered',
-}
-const TONES = { done: 'good', waiting: 'warning', unknown: 'warning', never: 'bad' } as const
-
-function OutcomeWords(props: Pick<DialogProps, 'order'> & { readonly progress: OrderProgress }) {
-  const [t, { b }] = [useText(), useWords()]
-  const [{ kind, isEnteredAgain }, { outcome, isFileLost }] = [props.order, props.progress]
-  const after = (outcome === 'done' && AFTER_DONE[kind]) || outcome
-  const [verdict, meaning] =
-    isEnteredAgain === true && outcome === 'done'
-      ? [t('orderWasDone'), t('orderNothingMore')]
-      : [
-          b(after === 'ordered' ? 'order_ordered' : `order_${outcome}`),
-          b(isFileLost === true ? 'fileLost' : `after_${after}`),
-        ]
-  return (
-    <>
-      <strong>{verdict}</strong> {meaning}
-    </>
-  )
-}
-
-function OutcomeNotice({
-  stage,
-  order,
-}: Pick<DialogProps, 'order'> & { readonly stage: Exclude<Stage, 'asking'> }) {
-  const { b } = useWords()
-  if (stage === 'sending') return <p class="notice">{b('orderSending')}</p>
-  if (typeof stage === 'string') return <p class="notice warning">{b(`order_${stage}`)}</p>
-  const { outcome, operation, cause } = stage
-  if (operation?.state === 'declined') return <p class="notice">{b('orderDeclined')}</p>
-  const isOld = order.isEnteredAgain === true && outcome === 'done'
-  return (
-    <div class={`notice ${isOld ? 'warning' : TONES[outcome]}`}>
-      <OutcomeWords order={order} progress={stage} />{' '}
-      {operation?.transaction !== undefined && outcome !== 'unknown' && (
-        <TransactionLink hash={operation.transaction}>{b('showTransaction')}</TransactionLink>
-      )}
-      {cause !== undefined && <Cause {...cause} />}
-    </div>
-  )
 }

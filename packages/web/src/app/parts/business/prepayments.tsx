@@ -51,7 +51,17 @@ export function Prepayments() {
   )
 }
 
-function ClearButton({ id, onDone }: { readonly id: string; readonly onDone: () => void }) {
+interface ClearProps {
+  readonly id: string
+  readonly onDone: () => void
+}
+
+function ClearButton(props: ClearProps) {
+  const { b } = useWords()
+  return <DialogButton text={b('clearPrepayment')}>{() => <Clearance {...props} />}</DialogButton>
+}
+
+function Clearance({ id, onDone }: ClearProps) {
   const words = useWords()
   const { b } = words
   const { groupId } = useChain()
@@ -68,23 +78,12 @@ function ClearButton({ id, onDone }: { readonly id: string; readonly onDone: () 
     })
   return (
     <>
-      <DialogButton text={b('clearPrepayment')}>
-        {(close) => (
-          <>
-            <p>{b('noteClear')}</p>
-            <div class="row">
-              <TaskButton
-                task={task}
-                text={b('confirm')}
-                class="main"
-                onClick={() => clear().then(close)}
-              />
-              <CloseButton text={b('cancel')} />
-            </div>
-          </>
-        )}
-      </DialogButton>
+      <p>{b('noteClear')}</p>
       <TaskOutcome task={task} />
+      <div class="row">
+        <TaskButton task={task} text={b('confirm')} class="main" onClick={clear} />
+        <CloseButton text={b('cancel')} />
+      </div>
     </>
   )
 }

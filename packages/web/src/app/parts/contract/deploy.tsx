@@ -4,6 +4,7 @@ import { useState } from 'preact/hooks'
 import type { Compiled } from '../../compiler/compile.ts'
 import { OutcomeText, useAction } from '../../state/action.tsx'
 import { argumentsOf } from '../../state/arguments.ts'
+import { failureText } from '../../state/call-failure.ts'
 import { useChain } from '../../state/chain.ts'
 import { keepContract } from '../../state/kept-contracts.ts'
 import { useText } from '../../state/language.ts'
@@ -36,9 +37,11 @@ export function DeployPanel({ compiled }: { readonly compiled: Compiled }) {
         ? { name, source: text('source') === '' ? undefined : source }
         : undefined
       const options = { publish, countsMilliseconds }
-      const address = addressOf(
-        await Contract.deploy({ client, account, abi }, code, args, options),
+      const deployed = await Contract.deploy({ client, account, abi }, code, args, options).catch(
+        (error: unknown) => failureText(t, error),
       )
+      if (typeof deployed === 'string') return { isGood: false, text: deployed }
+      const address = addressOf(deployed)
       keepContract(chain, { address, name, abi })
       if (isShown()) location.hash = linkTo(chain.groupId, 'contract', address)
       return { isGood: true, text: t('deployedAt', { name, address }) }
