@@ -75,7 +75,11 @@ describe.skipIf(reason !== undefined)(`pages when something fails${note}`, () =>
     const file = join(bank.folder, 'alliance', 'node0', 'node.pid')
     process.kill(Number.parseInt(readFileSync(file, 'utf8')), name)
   }
-  const textsOf = (selector: string): Promise<string[]> => page.locator(selector).allInnerTexts()
+  /** Finds and reads in one step, because the page can turn "Loading …" into an error between two. */
+  const textsOf = (selector: string): Promise<string[]> =>
+    page.evaluate(
+      `[...document.querySelectorAll(${JSON.stringify(selector)})].map((one) => one.innerText)`,
+    )
   const notice = async (): Promise<string> => (await textsOf('.freshness')).join()
 
   /** Resolves when the page before it is gone. */

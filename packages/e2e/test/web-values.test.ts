@@ -82,10 +82,16 @@ async function opened(page: Page, heading: string): Promise<Locator> {
   return form
 }
 
-describe.skipIf(reason !== undefined).each([
-  ['a national chain', false],
-  ['an Ethereum chain', true],
-] as const)('the functions of a contract on %s', (_, hasCoins) => {
+describe.skipIf(reason !== undefined)('the functions of a contract', () => {
+  describe('on a national chain', { tags: 'long' }, () => {
+    describeFunctions(false)
+  })
+  describe('on an Ethereum chain', () => {
+    describeFunctions(true)
+  })
+})
+
+function describeFunctions(hasCoins: boolean): void {
   let test: Site
   let page: Page
   let path: string
@@ -194,7 +200,7 @@ describe.skipIf(reason !== undefined).each([
     await field.fill('-1')
     expect(await refusalOf(field)).toContain('第 1 项：请输入')
   })
-})
+}
 
 describe.skipIf(reason !== undefined)('the rows of a table', () => {
   let test: TestConsole

@@ -1,4 +1,4 @@
-// @module-tag system
+// @module-tag long
 /** Actions run once and end with their outcome, and tabs share what the browser stores. The chain has national cryptography. */
 import { generateKeyPairSync } from 'node:crypto'
 import { mkdtempSync, rmSync } from 'node:fs'
@@ -123,7 +123,7 @@ describe.skipIf(reason !== undefined)(`actions in a browser${note}`, () => {
   })
 
   // Each passphrase costs 600,000 rounds of hashing.
-  describe('with keys', { tags: 'long' }, () => {
+  describe('with keys', () => {
     it('creates one key for a double click, and replaces none unasked', async () => {
       for (const tab of [other, page]) await visit(tab, 'accounts')
       await page.getByText('New key', { exact: true }).click()

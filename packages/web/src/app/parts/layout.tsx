@@ -90,13 +90,11 @@ export function Loading({
   if (useIsNodeSilent() && isUnanswered(error))
     return isQuiet ? null : <p class="empty">{t('notKnownNow')}</p>
   if (error !== undefined) {
+    // The words of a browser, such as "Failed to fetch", name no cause.
+    const cause = isUnanswered(error) && !isBcosError(error) ? t('consoleSilent') : messageOf(error)
     return (
       <p class="notice bad" role="alert">
-        {isBrief
-          ? t('noConnection')
-          : isBcosError(error) || !isUnanswered(error)
-            ? messageOf(error)
-            : t('consoleSilent')}
+        {isBrief ? t('noConnection') : cause}
       </p>
     )
   }
