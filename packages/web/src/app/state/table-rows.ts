@@ -174,7 +174,7 @@ function scaled(text: string, decimals: number): bigint {
 const COLLATOR = new Intl.Collator('en', { numeric: true })
 
 /** Numbers by value, whatever their length. Other text by its letters and groups of digits, which orders dates. */
-export function compareValues(first: string, second: string): number {
+function compareValues(first: string, second: string): number {
   const [a, b] = [plain(first), plain(second)]
   if (DECIMAL.test(a) && DECIMAL.test(b)) {
     const decimals = Math.max(...[a, b].map((one) => one.trim().split('.')[1]?.length ?? 0))
