@@ -13,7 +13,16 @@ import { allowManagement, startTestChain, type TestChain } from './chain-kit.ts'
 /** A node process whose client and height are those of one group. */
 export type GroupNode = Pick<
   NodeProcess,
-  'name' | 'folder' | 'client' | 'isRunning' | 'start' | 'stop' | 'kill' | 'height' | 'peerCount'
+  | 'name'
+  | 'folder'
+  | 'client'
+  | 'isRunning'
+  | 'start'
+  | 'stop'
+  | 'kill'
+  | 'height'
+  | 'peerCount'
+  | 'assertRunning'
 >
 
 export interface TestGroup {
@@ -82,6 +91,7 @@ function inGroup(node: NodeProcess, client: Client): GroupNode {
     kill: () => node.kill(),
     height: () => client.getBlockNumber().catch(() => undefined),
     peerCount: () => node.peerCount(),
+    assertRunning: () => node.assertRunning(),
   }
 }
 
