@@ -7,6 +7,7 @@ import {
 } from '@bcos-ts/privacy'
 import {
   Contract,
+  ContractLifeCycle,
   generateAccount,
   inspectEvidence,
   NativeContract,
@@ -214,6 +215,15 @@ describe.each([false, true])('business by name, with national cryptography: %s',
       await write(bank, 'issue', { asset: 'backed', amount: '12.34' })
       await expectBalance(bank, 'backed', '12.34')
       await expectBalance(bank, token.address0x, '9987.6600')
+
+      // A frozen token does not tell its decimals. A member that has pinned them goes on, and another one guesses none.
+      await new ContractLifeCycle(user).freeze(token.address0x)
+      await bank.gateway.close()
+      bank = members.open('bank')
+      await expectBalance(bank, 'backed', '12.34')
+      await expect(
+        write(rival, 'pay', { to: 'bank', amount: '1', asset: 'backed' }),
+      ).rejects.toThrow('its decimals are not known')
     })
   })
 })

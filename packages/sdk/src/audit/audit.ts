@@ -40,6 +40,9 @@ const isUnreadable = (error: unknown): boolean =>
   isBcosError(error, 'SDK_CALL_FAILED') ||
   (isBcosError(error, 'SDK_RPC_ERROR') && /\(tx_execute\.call_\w+_limit\)/.test(error.message))
 
+const amountText = (amount: string, decimals: number | undefined): string =>
+  decimals === undefined ? 'unknown' : formatAmount(amount, decimals)
+
 /** Who an account belongs to. */
 export interface Owner {
   /** Empty when it is not known. */
@@ -56,7 +59,7 @@ export type ReportRow = Readonly<Record<string, string>>
 export class Audit {
   readonly #client: Client
   readonly #ownerOf: (address: string) => Owner | undefined
-  readonly #hiddenDecimalsOf: (asset: string) => Promise<number>
+  readonly #hiddenDecimalsOf: (asset: string) => Promise<number | undefined>
   readonly #tokens = new Map<string, Promise<AuditedToken>>()
   readonly #names = new Map<string, Promise<string>>()
 
@@ -64,7 +67,7 @@ export class Audit {
   constructor(
     client: Client,
     ownerOf: (address: string) => Owner | undefined = () => undefined,
-    hiddenDecimalsOf: (asset: string) => Promise<number> = async () => 0,
+    hiddenDecimalsOf: (asset: string) => Promise<number | undefined> = async () => 0,
   ) {
     this.#hiddenDecimalsOf = hiddenDecimalsOf
     this.#client = client
@@ -113,7 +116,7 @@ export class Audit {
     log_index: String(one.logIndex),
     ...(one.asset !== undefined && {
       symbol: one.asset,
-      amount: formatAmount(one.amount, await this.#hiddenDecimalsOf(one.asset)),
+      amount: amountText(one.amount, await this.#hiddenDecimalsOf(one.asset)),
     }),
     ...(one.isAmountHidden === true && { amount: 'hidden', smallest_units: '' }),
     ...(one.isFee === true && { standard: 'fee' }),
@@ -185,7 +188,7 @@ export class Audit {
   }: TokenBalance | IndexedTransfer): Promise<ReportRow> {
     const { symbol, decimals, hasUnknownDecimals } = await this.token(token)
     return {
-      amount: hasUnknownDecimals ? 'unknown' : formatAmount(amount, decimals),
+      amount: amountText(amount, hasUnknownDecimals ? undefined : decimals),
       symbol,
       token,
       standard,

@@ -51,11 +51,12 @@ function isWithin(amount: bigint, token: string, filter: TransferFilter): boolea
 export function withHiddenLimits(
   query: ChainIndex['transfers'],
   { min = '', max = '' }: { readonly min?: string | undefined; readonly max?: string | undefined },
-  decimalsOf: (asset: string) => Promise<number>,
+  decimalsOf: (asset: string) => Promise<number | undefined>,
 ): ChainIndex['transfers'] {
   const isWanted = async ({ asset, amount, isAmountHidden }: IndexedTransfer): Promise<boolean> => {
     if (asset === undefined || isAmountHidden === true) return true
     const [units, decimals] = [BigInt(amount), await decimalsOf(asset)]
+    if (decimals === undefined) return true
     const [low = 0n, high = units] = [
       parseAmount(min.trim(), decimals, 'up'),
       parseAmount(max.trim(), decimals, 'down'),

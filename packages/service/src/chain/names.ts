@@ -5,7 +5,7 @@
  * Invariant: an asset is shown only under a name that means this asset. That is its short name, `ISSUER/NAME`, or its id.
  * @module
  */
-import { hiddenAssetDecimals } from '@bcos-ts/privacy'
+import { findHiddenDecimals } from '@bcos-ts/privacy/internal'
 import { tokenDetails, type TransactionReceipt } from '@bcos-ts/sdk'
 import { foldedName } from '@bcos-ts/sdk/internal/audit'
 import type { Asset, Party } from '../api/types.ts'
@@ -41,6 +41,8 @@ const RECEIVED_PINS_MAX = 2000
 
 export interface KnownAsset extends Asset, AssetRef {
   readonly issuer: Party
+  /** Its contract is frozen, and no pin has its decimals. It is shown by its id, in smallest units, and cannot be paid. */
+  readonly hasUnknownDecimals?: true
 }
 
 export class Names {
@@ -75,6 +77,7 @@ export class Names {
   async pinnedAsset(text: string): Promise<KnownAsset> {
     const asset = await this.asset(text)
     const { name, decimals } = asset
+    if (asset.hasUnknownDecimals) refuse('unknownDecimals', { asset: text })
     const pin = this.#pin('asset', name, pinOf(asset))
     if (!isSameAsset(refOf(name, pin), asset)) refuse('otherAsset', { name, id: assetIdOf(asset) })
     if (pin.decimals === decimals) return asset
@@ -180,8 +183,13 @@ export class Names {
       source ?? refuseName('asset', assetIdOf({ id, isHidden }), []),
     )
     const name = await this.#nameOf({ id, isHidden }, issuer)
-    if (isHidden)
-      return { id, name, decimals: await hiddenAssetDecimals(group.hidden, id), isHidden, issuer }
+    if (isHidden) {
+      const known = { id, isHidden, issuer }
+      const decimals =
+        (await findHiddenDecimals(group.hidden, id)) ?? this.#pinnedDecimals(name, known)
+      if (decimals !== undefined) return { ...known, name, decimals }
+      return { ...known, name: assetIdOf(known), decimals: 0, hasUnknownDecimals: true }
+    }
     const { decimals } = await tokenDetails(group.client, id)
     return { id, name, decimals, isHidden, token: id, issuer }
   }
@@ -205,6 +213,11 @@ export class Names {
     // The deployer of a token can publish it under another name at any time. So show `ISSUER/NAME` only if the name is
     // registered in the contract of hidden assets, where it cannot change. Otherwise show the asset's id.
     return (await meaningOf(full))?.entry === undefined ? assetIdOf(asset) : full
+  }
+
+  #pinnedDecimals(name: string, asset: AssetRef): number | undefined {
+    const pin = this.#settings.content.pins[this.#keyOf('asset', name)]
+    return pin !== undefined && isSameAsset(refOf(name, pin), asset) ? pin.decimals : undefined
   }
 
   #assetPins(): readonly (readonly [name: string, asset: AssetRef])[] {

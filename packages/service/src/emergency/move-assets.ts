@@ -4,8 +4,8 @@
  * @module
  */
 import { fromHex, isBcosError, messageOf, until } from '@bcos-ts/common/internal'
-import { HIDDEN_ASSET_ADDRESS, hiddenAssetDecimals, HiddenWallet } from '@bcos-ts/privacy'
-import { checkAuditor, takeOverHidden } from '@bcos-ts/privacy/internal'
+import { HIDDEN_ASSET_ADDRESS, HiddenWallet } from '@bcos-ts/privacy'
+import { checkAuditor, findHiddenDecimals, takeOverHidden } from '@bcos-ts/privacy/internal'
 import { acceptOwner, accountOfSuccessor, type SigningAccount, tokenDetails } from '@bcos-ts/sdk'
 import { endAllowances, type Move, takeOverTokens } from '@bcos-ts/sdk/internal'
 import { amountText, moneyText } from '../chain/amounts.ts'
@@ -165,9 +165,11 @@ async function moveHidden(
         { ...old, auditor: auditor === undefined ? undefined : fromHex(auditor) },
         side(successor, await group.open(asset, successor)),
       )
-      const decimals = await hiddenAssetDecimals(group.hidden, asset)
+      const decimals = await findHiddenDecimals(group.hidden, asset)
       const money = (units: bigint) =>
-        `${moneyText(amountText(units, { decimals }), asset)} of ${retired}`
+        decimals === undefined
+          ? `${units} smallest units of ${asset} of ${retired}`
+          : `${moneyText(amountText(units, { decimals }), asset)} of ${retired}`
       if (moved > 0n) await emergency.report(group, `moved ${money(moved)}`)
       if (locked !== undefined)
         await emergency.leave(group, `${money(locked)} is in open offers, until they expire`)

@@ -73,6 +73,8 @@ export const PAYMENT_REFUSALS = {
     otherAsset: '{name} means another asset; name this one as {id}',
     changedDecimals:
       '{asset} had {before} decimals, and now reports {decimals}; ask its issuer, and then remove its pin from {file}',
+    unknownDecimals:
+      'the contract of {asset} is frozen or does not answer, so its decimals are not known; ask its issuer',
     retiredAccount: '{name} is retired, and has no successor',
     noViewingKey: '{message}',
     notRedeemable: '"asset create" has not made {asset}; ask its issuer how that token is redeemed',

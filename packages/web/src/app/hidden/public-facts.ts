@@ -3,8 +3,7 @@
  * @module
  */
 import { isBcosError } from '@bcos-ts/common'
-import { hiddenAssetDecimals } from '@bcos-ts/privacy'
-import { offerIds, readOffer } from '@bcos-ts/privacy/internal'
+import { findHiddenDecimals, offerIds, readOffer } from '@bcos-ts/privacy/internal'
 import { OFFER_LIFE_MS_MAX } from '@bcos-ts/protocol/internal/hidden'
 import type { NativeContract } from '@bcos-ts/sdk'
 
@@ -13,8 +12,8 @@ function isRefusal(error: unknown): boolean {
   return isBcosError(error, 'SDK_CALL_FAILED') || isBcosError(error, 'PRIVACY_REFUSED')
 }
 
-export function decimalsOf(contract: NativeContract, asset: string): Promise<number> {
-  return hiddenAssetDecimals(contract, asset).catch((error: unknown) =>
+export function decimalsOf(contract: NativeContract, asset: string): Promise<number | undefined> {
+  return findHiddenDecimals(contract, asset).catch((error: unknown) =>
     isRefusal(error) ? 0 : Promise.reject(error),
   )
 }

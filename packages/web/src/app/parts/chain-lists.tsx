@@ -279,12 +279,12 @@ export function Amount(props: {
   const t = useText()
   const { token, amount, asset } = props
   const [details, ofAsset] = [useTokenDetails(token), useHiddenDecimals(asset)]
-  const decimals = asset === undefined ? details?.decimals : ofAsset
+  const { decimals, hasUnknownDecimals } = (asset === undefined ? details : ofAsset) ?? {}
   if (decimals === undefined) return <>…</>
   return (
     <span class="amount" title={amount}>
       {groupedAmount(formatAmount(amount, decimals), decimals)}
-      {details?.hasUnknownDecimals && <small> {t('smallestUnits')}</small>}
+      {hasUnknownDecimals && <small> {t('smallestUnits')}</small>}
     </span>
   )
 }

@@ -14,18 +14,18 @@ import { useAnswer, useRepeatedAnswer } from './use-answer.ts'
 const OFFERS_MS = 10_000
 const ASSETS_MAX = 200
 
-const known = new WeakMap<object, Map<string, Promise<number>>>()
+const known = new WeakMap<object, Map<string, Promise<number | undefined>>>()
 
 function useHiddenContract(): NativeContract {
   const [{ client }, account] = [useChain(), useReader()]
   return useMemo(() => new NativeContract({ client, account }, HIDDEN_ADDRESS.slice(2)), [client])
 }
 
-/** Asks once for each asset of the group. */
-export function useDecimalsReader(): (asset: string) => Promise<number> {
+/** Asks once for each asset of the group. The answer is `undefined` if its contract is frozen. */
+export function useDecimalsReader(): (asset: string) => Promise<number | undefined> {
   const contract = useHiddenContract()
   return (asset) => {
-    const ofGroup = known.get(contract.client) ?? new Map<string, Promise<number>>()
+    const ofGroup = known.get(contract.client) ?? new Map<string, Promise<number | undefined>>()
     known.set(contract.client, ofGroup)
     const found =
       ofGroup.get(asset) ??
@@ -36,14 +36,14 @@ export function useDecimalsReader(): (asset: string) => Promise<number> {
   }
 }
 
-/** `undefined` while they are not known, and without an asset. */
-export function useHiddenDecimals(asset: string | undefined): number | undefined {
+/** `undefined` until the node has answered, and without an asset. */
+export function useHiddenDecimals(asset: string | undefined) {
   const read = useDecimalsReader()
-  const { value } = useAnswer(
-    async () => (asset === undefined ? undefined : { asset, decimals: await read(asset) }),
-    [asset],
-  )
-  return value?.asset === asset ? value?.decimals : undefined
+  const load = async (name: string) => {
+    const decimals = await read(name)
+    return { decimals: decimals ?? 0, hasUnknownDecimals: decimals === undefined }
+  }
+  return useAnswer(async () => (asset === undefined ? undefined : load(asset)), [asset]).value
 }
 
 /** The number of open offers to any account of this organisation, wherever its key is. */

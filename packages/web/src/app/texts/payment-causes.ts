@@ -94,6 +94,10 @@ export const PAYMENT_TEXTS: Texts<PaymentReason | Notice> = {
     '{asset} has changed its number of decimals. Ask its issuer and your administrator before you pay.',
     '{asset} 的小数位数已改变。付款前请先联系其发行方和管理员。',
   ],
+  unknownDecimals: [
+    'The contract of {asset} is frozen or does not answer, so its decimals are not known. Ask its issuer.',
+    '{asset} 的合约已被冻结或没有响应，无法获知其小数位数。请联系其发行方。',
+  ],
   noToken: TOKEN,
   noBalances: TOKEN,
   brokenToken: TOKEN,
