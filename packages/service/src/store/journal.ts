@@ -207,16 +207,24 @@ export class Journal {
     }
   }
 
-  /** Removes a range of obsolete keys, and compacts the files so that their values leave the disk too. */
-  async erase(range: KeyRange): Promise<void> {
-    let isChanged = false
+  /**
+   * Removes a range of obsolete keys, and compacts the files so that their values leave the disk too. The range names the keys
+   * as they are stored, also in an encrypted journal.
+   */
+  async erase({ gt, lt }: KeyRange): Promise<void> {
+    const nextKeys = () => this.#db.keys({ gt, lt, limit: KEYS_AT_ONCE }).all()
+    await this.#last
+    let keys = await nextKeys()
+    if (keys.length === 0) return
     // LevelDB's `clear` does not sync, and `StrictFolder` takes a lost write for damage.
-    for await (const keys of this.keys(range)) {
-      await this.write(keys.map((key): Change => [key, undefined]))
-      isChanged = true
+    for (; keys.length > 0; keys = await nextKeys()) {
+      this.#files.beforeWrite(keys.length)
+      await this.#db.batch(
+        keys.map((key) => ({ type: 'del', key })),
+        { sync: true },
+      )
     }
-    const { gt, lt } = this.#stored(range)
-    if (isChanged) await this.#db.compactRange(gt, lt)
+    await this.#db.compactRange(gt, lt)
   }
 
   async close(): Promise<void> {
