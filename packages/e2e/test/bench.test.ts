@@ -1,4 +1,4 @@
-// @module-tag system
+// @module-tag long
 import { spawn } from 'node:child_process'
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
@@ -118,7 +118,7 @@ describe('bcos-ts bench', () => {
     expect(errors).toMatch(/--block-size.*not together with --rpc/)
   })
 
-  it('offers a steady rate', { tags: 'long' }, async () => {
+  it('offers a steady rate', async () => {
     const file = join(folder, 'rate.json')
     const words = [
       '-w',
@@ -141,27 +141,23 @@ describe('bcos-ts bench', () => {
     expect(one?.seconds).toBeGreaterThan(1.8)
   })
 
-  it(
-    'starts national cryptography on its own, and tells where the time goes',
-    { tags: 'long' },
-    async () => {
-      const file = join(folder, 'own.json')
-      const words = ['--guomi', '-n', '1', '-t', '2000', '--warm-up', '0', '--profile', '-o', file]
-      const { code, output, errors } = await runBench(...words, '--block-size', '150')
-      expect(code, errors).toBe(0)
-      const [one] = resultIn(file).measurements
-      expect(one).toMatchObject({ nodes: 1, accepted: 2000, warmUp: 0, failed: 0 })
-      expect(one?.largestBlock).toBeLessThanOrEqual(150)
-      expect(resultIn(file).versions.chain).toBe('2.9.1 gm')
-      const stages = one?.stagesUs ?? {}
-      expect(Object.keys(stages)).toEqual(expect.arrayContaining(['signatures', 'execution']))
-      const sum = Object.values(stages).reduce((all, us) => all + us, 0)
-      expect(sum).toBeCloseTo(one?.cpuUsPerTransaction.node ?? 0, -1)
-      expect(output).toContain('CPU time of a node for one transaction: transfer')
-    },
-  )
+  it('starts national cryptography on its own, and tells where the time goes', async () => {
+    const file = join(folder, 'own.json')
+    const words = ['--guomi', '-n', '1', '-t', '2000', '--warm-up', '0', '--profile', '-o', file]
+    const { code, output, errors } = await runBench(...words, '--block-size', '150')
+    expect(code, errors).toBe(0)
+    const [one] = resultIn(file).measurements
+    expect(one).toMatchObject({ nodes: 1, accepted: 2000, warmUp: 0, failed: 0 })
+    expect(one?.largestBlock).toBeLessThanOrEqual(150)
+    expect(resultIn(file).versions.chain).toBe('2.9.1 gm')
+    const stages = one?.stagesUs ?? {}
+    expect(Object.keys(stages)).toEqual(expect.arrayContaining(['signatures', 'execution']))
+    const sum = Object.values(stages).reduce((all, us) => all + us, 0)
+    expect(sum).toBeCloseTo(one?.cpuUsPerTransaction.node ?? 0, -1)
+    expect(output).toContain('CPU time of a node for one transaction: transfer')
+  })
 
-  it('charts the speed on a limited number of cores', { tags: 'long' }, async ({ skip }) => {
+  it('charts the speed on a limited number of cores', async ({ skip }) => {
     skip(process.platform !== 'linux', 'needs Linux')
     const { code, output, errors } = await runBench(
       '-n',
@@ -182,7 +178,7 @@ describe('bcos-ts bench', () => {
   it.each([
     ['a group on the main thread, with national TLS', '2', ['--guomi', '--guomi-channel'], false],
     ['a group that gets its own thread', '4', [], true],
-  ])('sends single frames to %s', { tags: 'long' }, async (_, cores, more, hasThread) => {
+  ])('sends single frames to %s', async (_, cores, more, hasThread) => {
     const file = join(folder, 'channel.json')
     const words = ['--channel', '-n', '1', '-t', '600', '--warm-up', '0', '-o', file, ...more]
     const { code } = await runWith({ BCOS_TS_CORES: cores }, words)

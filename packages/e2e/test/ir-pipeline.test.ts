@@ -1,4 +1,4 @@
-// @module-tag system
+// @module-tag long
 /** Code of the IR pipeline has the hashes of its suite, and its published source compiles to it again. */
 import { concatBytes, to0x, utf8 } from '@bcos-ts/common'
 import { startDevChain } from '@bcos-ts/dev-chain'

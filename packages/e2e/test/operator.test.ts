@@ -1,4 +1,4 @@
-// @module-tag system
+// @module-tag long
 /** One organisation on its way into production: closed ports, names, the doctor, and restarts after a crash. */
 import { spawn, spawnSync } from 'node:child_process'
 import { once } from 'node:events'

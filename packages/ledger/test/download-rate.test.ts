@@ -1,4 +1,4 @@
-// @module-tag system
+// @module-tag long
 import { sleep } from '@bcos-ts/common/internal'
 import { decodeSyncPacket, encodeSyncPacket } from '@bcos-ts/ledger/internal'
 import type { NodeId } from '@bcos-ts/protocol'

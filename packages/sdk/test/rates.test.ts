@@ -133,7 +133,7 @@ it.each([
   ['websocket', 1, 1],
 ] as const)(
   'over %s with a rate of %i, payments, their events and a document of %i MB finish',
-  { tags: 'system' },
+  { tags: 'long' },
   async (kind, rate, megabytes) => {
     const { client, finish } = await simulate(rate, kind)
     const content = new Uint8Array(Buffer.alloc(megabytes * 1e6, random.subarray(1)))

@@ -1,4 +1,4 @@
-// @module-tag system
+// @module-tag long
 /** Lists that are too long for a page, in a real browser. Times are measured by `bench/long-chain.ts`. */
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
