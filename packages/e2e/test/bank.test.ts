@@ -166,7 +166,7 @@ describe('the bank', () => {
     const steps = plan.steps.filter(
       (one) =>
         (one.kind === 'service' || one.kind === 'approval') &&
-        /list|restore|auditor/i.test(one.act),
+        /list|restore|auditor|frozen/i.test(one.act),
     )
     const { findings, counts } = await runPlan({ ...plan, steps }, servers)
     expect(findings).toEqual([])
@@ -177,6 +177,7 @@ describe('the bank', () => {
       'service list urgent': 1,
       'service hidden shortList': 1,
       'service hidden changedList': 1,
+      'service frozen issuer': 1,
       'service new auditor': 1,
       'approval duplicate list': 1,
     })

@@ -125,6 +125,7 @@ export interface ServiceAction {
     | 'shortList'
     | 'changedList'
     | 'newAuditor'
+    | 'frozenIssuer'
   /** The command that pays the same debts while the list is being paid. */
   readonly rival?: 'former' | 'renamed' | 'renumbered' | 'urgent'
   readonly isHidden?: boolean

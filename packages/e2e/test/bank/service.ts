@@ -8,6 +8,7 @@ import { NoConnectionError, RpcError, type Transport } from '@bcos-ts/sdk/intern
 import { type Api, type Operation, operationOf } from '@bcos-ts/service/internal'
 import { Prng } from '@bcos-ts/testing/simulator'
 import type { Books } from './books.ts'
+import { payWithFrozenIssuer } from './frozen-issuer.ts'
 import type { Message } from './group.ts'
 import { ListCommands } from './lists.ts'
 import { MemberService } from './member-service.ts'
@@ -38,6 +39,8 @@ const LISTS: readonly ServiceAction[] = [
   { kind: 'service', act: 'list', rival: 'urgent' },
   { kind: 'service', act: 'changedList', isHidden: true },
 ]
+
+const LAST_ACTS = ['frozenIssuer', 'newAuditor'] as const
 
 /** Seeds from 4000 on get the steps, in a group with hidden assets if they have one. */
 export function withService(plan: Plan): Plan {
@@ -77,7 +80,8 @@ export function withService(plan: Plan): Plan {
     steps.splice(random.below(steps.length + 1), 0, ...story)
   }
   for (const action of LISTS) steps.splice(random.below(steps.length + 1), 0, { ...action, group })
-  if (features.groups[group].hasHidden) steps.push({ kind: 'service', act: 'newAuditor', group })
+  for (const act of features.groups[group].hasHidden ? LAST_ACTS : [])
+    steps.push({ kind: 'service', act, group })
   return { seed, features, steps }
 }
 
@@ -129,9 +133,10 @@ export class ServiceSteps {
     const { act } = step
     if (act === 'order') return this.#order(step)
     if (act === 'list' || act === 'shortList' || act === 'changedList') return this.#list(step)
-    if (act === 'newAuditor') {
+    if (act === 'newAuditor' || act === 'frozenIssuer') {
       await this.take({ kind: 'service', act: 'repeat' })
-      return payUnderNewAuditor(this.#init, this.#service)
+      const story = act === 'newAuditor' ? payUnderNewAuditor : payWithFrozenIssuer
+      return story(this.#init, this.#service)
     }
     if (act === 'repeat') {
       this.#answer = undefined

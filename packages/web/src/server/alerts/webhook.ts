@@ -25,7 +25,7 @@ const REFUSING_STATUSES: ReadonlySet<number> = new Set([400, 403, 406, 409, 413,
 const OUTAGE_CODES: Readonly<Record<Exclude<Webhook['format'], 'json'>, readonly number[]>> = {
   dingtalk: [-1, 400_013, 400_101, 400_102, 400_106, 410_100],
   wecom: [-1, 45_009, 45_033, 93_000],
-  feishu: [11_232, 19_001, 19_021, 19_022],
+  feishu: [2200, 11_232, 19_001, 19_021, 19_022],
 }
 
 export interface Webhook {
