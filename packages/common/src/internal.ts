@@ -48,7 +48,7 @@ export {
 } from './bytes.ts'
 export { decodeSnappy } from './snappy.ts'
 export { SteadyClock } from './steady-clock.ts'
-export { compareText, fromUtf8, fromUtf8Document, withoutBidi } from './text.ts'
+export { compareText, fromUtf8, fromUtf8Document, halfWidth, withoutBidi } from './text.ts'
 export { meetsComparison } from './text-comparison.ts'
 export { listenAdvice } from './listen-advice.ts'
 export { JsonTextError, parseJsonText } from './json-text.ts'

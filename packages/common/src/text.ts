@@ -100,3 +100,8 @@ export function withoutBidi(text: string): string {
     (char) => `\\u${char.charCodeAt(0).toString(16)}`,
   )
 }
+
+/** Converts full-width characters to narrow ones. Applying NFKC to the whole text would also turn `10²` into `102`. */
+export function halfWidth(text: string): string {
+  return text.replaceAll(/[\uFF01-\uFF5E\uFFE1\uFFE5]/g, (wide) => wide.normalize('NFKC'))
+}

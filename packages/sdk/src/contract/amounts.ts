@@ -3,6 +3,7 @@
  * @module
  */
 import {
+  halfWidth,
   integerArgument,
   integerOf,
   InvalidArgumentError,
@@ -35,7 +36,12 @@ export function parseAmount(
 ): bigint | undefined {
   textArgument(text, 'text')
   decimals = integerArgument(decimals, 'decimals')
-  const [, whole, fraction = ''] = AMOUNT.exec(text.normalize('NFKC').trim()) ?? []
+  const [, whole, fraction = ''] =
+    AMOUNT.exec(
+      halfWidth(text)
+        .replaceAll(/\p{Zs}/gu, ' ')
+        .trim(),
+    ) ?? []
   if (whole === undefined) return undefined
   const amount = BigInt(
     whole.replaceAll(/\D/g, '') + fraction.slice(0, decimals).padEnd(decimals, '0'),

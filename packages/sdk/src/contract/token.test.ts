@@ -17,6 +17,14 @@ it('writes and reads amounts without rounding', () => {
   )
 })
 
+it('reads full-width digits and wide blanks, and no raised digits', () => {
+  expect(['１，０００.５', '1\u202F000', '10²'].map((text) => parseAmount(text, 1))).toEqual([
+    10_005n,
+    10_000n,
+    undefined,
+  ])
+})
+
 it('reads a token from a C++ node, which answers a call from the zero address with nothing', async () => {
   const decimals = to0x(selectorOf('decimals()', standardSuite))
   const request = async (_: string, [, call]: readonly unknown[]): Promise<unknown> => {

@@ -2,7 +2,7 @@
  * Parses amounts as people type them and as spreadsheets save them. An ambiguous amount is refused, and nothing is rounded.
  * @module
  */
-import { messageOf } from '@bcos-ts/common/internal'
+import { halfWidth, messageOf } from '@bcos-ts/common/internal'
 import { UsageError } from '@bcos-ts/shell/internal/client'
 import type { Asset } from '../api/types.ts'
 import { refuse } from '../errors.ts'
@@ -36,13 +36,8 @@ const NUMBER_FORMS: Readonly<Record<DecimalMark, RegExp>> = {
  */
 const AMBIGUOUS = /^(?:[1-9]\d{0,2}\.\d{3}|0*[1-9]\d*,\d{3,4})$/
 
-/** Converts full-width characters to narrow ones. Applying NFKC to the whole text would also turn ² into 2. */
 const narrow = (text: string): string =>
-  text
-    .replaceAll(/[\uFF01-\uFF5E\uFFE1\uFFE5]/g, (wide) => wide.normalize('NFKC'))
-    .replaceAll(/\s+/g, ' ')
-    .replaceAll('’', "'")
-    .trim()
+  halfWidth(text).replaceAll(/\s+/g, ' ').replaceAll('’', "'").trim()
 
 /** Whether a currency sign or a unit, such as `¥` or `元`, can mean this asset. */
 export function isSignOf(text: string, { name }: Pick<Unit, 'name'>): boolean {

@@ -2,11 +2,10 @@
  * Amounts as people read and type them.
  * @module
  */
+import { halfWidth } from '@bcos-ts/common/internal'
 
 /** More zeros than these are not filled in. */
 const PADDED_MAX = 4
-const FULL_WIDTH = /[！-～]/g
-const FULL_WIDTH_OFFSET = 0xfe_e0
 const AMOUNT = /^(\d+|[1-9]\d{0,2}([, '’])\d{3}(?:\2\d{3})*)(?:\.(\d+))?$/
 
 /** Decimal text with separators of thousands. With `decimals`, it has as many digits after the point as money usually has. */
@@ -23,11 +22,7 @@ export type TypedAmount =
 
 /** It never rounds, and never guesses what a comma or a point means. */
 export function readAmount(typed: string, decimals: number): TypedAmount {
-  const text = typed
-    .replaceAll(FULL_WIDTH, (one) => String.fromCodePoint(one.charCodeAt(0) - FULL_WIDTH_OFFSET))
-    .replaceAll('。', '.')
-    .replaceAll(/\s/g, ' ')
-    .trim()
+  const text = halfWidth(typed).replaceAll('。', '.').replaceAll(/\s/g, ' ').trim()
   const [, whole, , given = ''] = AMOUNT.exec(text) ?? []
   if (whole === undefined)
     return { problem: /^\d[\d,. '’]*\d$/.test(text) ? 'amountSeparators' : 'amountUnreadable' }

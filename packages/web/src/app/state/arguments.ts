@@ -3,6 +3,7 @@
  * and a list has a hidden field with its length before those of its items.
  * @module
  */
+import { halfWidth } from '@bcos-ts/common/internal'
 import { standardSuite } from '@bcos-ts/crypto'
 import type { AbiParameter, AbiValue } from '@bcos-ts/protocol/abi'
 import { encodeInput } from '@bcos-ts/sdk'
@@ -20,9 +21,7 @@ export function listOf(
 export const isWord = ({ type }: AbiParameter): boolean => !/^(?:string|tuple)|\]$/.test(type)
 
 const isBracketed = (text: string): boolean => /^\[[^]*\]$/.test(text)
-/** Only full-width characters are converted: NFKC would also turn `10¹⁸` into `1018`. */
-const normalised = (text: string): string =>
-  text.replaceAll(/[！-～]/g, (one) => one.normalize('NFKC')).trim()
+const normalised = (text: string): string => halfWidth(text).trim()
 
 /** Items are separated by blanks, commas or semicolons. A list of JSON fits too. */
 function wordsOf(typed: string): readonly string[] {

@@ -2,6 +2,7 @@
  * Reads tables page by page.
  * @module
  */
+import { halfWidth } from '@bcos-ts/common/internal'
 import * as declared from '@bcos-ts/protocol/internal/methods'
 import { type Client, type SigningAccount, type TableRow, Tables } from '@bcos-ts/sdk'
 import { ask } from '@bcos-ts/sdk/internal'
@@ -153,7 +154,7 @@ const DECIMAL = /^\s*[+-]?\d+(?:\.\d+)?\s*$/
 
 /** `１，２５０.５` and `1,250.5` are the number `1250.5`, as in the form of a payment. */
 function plain(text: string): string {
-  const narrow = text.replaceAll(/[＋-９]/g, (one) => one.normalize('NFKC'))
+  const narrow = halfWidth(text)
   return /^\s*[+-]?[1-9]\d{0,2}(?:,\d{3})+(?:\.\d+)?\s*$/.test(narrow)
     ? narrow.replaceAll(',', '')
     : narrow
