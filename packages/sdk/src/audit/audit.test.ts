@@ -30,7 +30,7 @@ it('guesses no decimals while the node fails, and asks again', async () => {
 
 it.each([
   ['is frozen', { status: '0x1e', output: '0x' }],
-  ['never answers', failure('cancelled after 8 s (tx_execute.call_time_limit)')],
+  ['never answers', failure('the call was cancelled after 8 s, the limit of this node')],
 ])('says that the decimals are unknown if a token %s', async (_, answer) => {
   expect(await auditWith(() => answer).token(TOKEN)).toMatchObject({ hasUnknownDecimals: true })
 })

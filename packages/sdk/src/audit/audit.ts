@@ -1,4 +1,4 @@
-import { isBcosError } from '@bcos-ts/common'
+import { hasReason, isBcosError } from '@bcos-ts/common/internal'
 import { argumentsOf } from '@bcos-ts/protocol/internal/abi'
 import { BALANCES_ADDRESS } from '@bcos-ts/protocol/internal/ethereum'
 import { HIDDEN_ASSET_ADDRESS } from '@bcos-ts/protocol/internal/hidden'
@@ -37,8 +37,7 @@ export interface AuditedToken extends TokenDetails {
 
 /** Whether the token itself is the cause. Any other failure of the node can end, and says nothing about the token. */
 const isUnreadable = (error: unknown): boolean =>
-  isBcosError(error, 'SDK_CALL_FAILED') ||
-  (isBcosError(error, 'SDK_RPC_ERROR') && /\(tx_execute\.call_\w+_limit\)/.test(error.message))
+  isBcosError(error, 'SDK_CALL_FAILED') || hasReason(error, 'callCancelled')
 
 const amountText = (amount: string, decimals: number | undefined): string =>
   decimals === undefined ? 'unknown' : formatAmount(amount, decimals)

@@ -28,19 +28,21 @@ function unlessUnanswered(error: unknown): undefined {
   throw error
 }
 
-/** Asks once for each asset. */
+/** Asks once for each asset. The answer is `undefined` if the decimals cannot be read. */
 export function decimalsReader(
   client: Client,
   warn: (text: string) => void,
-): (asset: string) => Promise<number> {
-  const known = new Map<string, Promise<number>>()
-  const read = async (asset: string): Promise<number> => {
+): (asset: string) => Promise<number | undefined> {
+  const known = new Map<string, Promise<number | undefined>>()
+  const read = async (asset: string): Promise<number | undefined> => {
     const decimals = await contractOf(client)
       .then((contract) => hiddenAssetDecimals(contract, asset))
       .catch(unlessUnanswered)
     if (decimals === undefined)
-      warn(`Warning: the decimals of ${asset} are not known, so its amounts count smallest units.`)
-    return decimals ?? 0
+      warn(
+        `Warning: the decimals of ${asset} are not known, so its amounts are unknown. --csv and --json have them in smallest units.`,
+      )
+    return decimals
   }
   return (asset) => {
     const found = known.get(asset) ?? read(asset)

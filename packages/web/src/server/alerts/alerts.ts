@@ -35,7 +35,7 @@ const ALERTS_MAX = 50
 const READ_AHEAD = 100
 /** From this number on, changes of states are not noted until there is room. */
 const WAITING_MAX = 20_000
-/** Nothing more is read while so many messages are refused, so that states still have room. */
+/** With this many refused messages, the alert reads no further events, so that its queue keeps room for changes of states. */
 const SET_ASIDE_MAX = 10_000
 /** How often the service is asked for messages, and how often the file is written at most for them. */
 const TICK_MS = 500
