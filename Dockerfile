@@ -4,7 +4,7 @@ ARG BASE=node:26-bookworm-slim
 FROM ${BASE} AS build
 WORKDIR /source
 COPY . .
-RUN node scripts/install-command.mjs /opt/bcos-ts
+RUN node scripts/release/install-command.mjs /opt/bcos-ts
 
 FROM ${BASE}
 COPY --from=build /opt/bcos-ts /opt/bcos-ts

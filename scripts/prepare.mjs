@@ -1,5 +1,3 @@
-// Runs after an installation in this folder. In a checkout it makes `npx bcos-ts` work. In the temporary clone that npm makes
-// for `npm install git+…` it builds the command, together with all that it needs.
 import {
   chmodSync,
   existsSync,
@@ -10,11 +8,14 @@ import {
   writeFileSync,
 } from 'node:fs'
 import { basename, join } from 'node:path'
-import { copyModulesOfCommand } from './archives.mjs'
-import { ensureBuilt, PACKAGES } from './workspace.mjs'
+// Runs after an installation in this folder. In a checkout it makes `npx bcos-ts` work. In the temporary clone that npm makes
+// for `npm install git+…` it builds the command, together with all that it needs.
+import { folderOf } from './package-folders.mjs'
+import { copyModulesOfCommand } from './release/archives.mjs'
+import { ensureBuilt } from './workspace.mjs'
 
 const ROOT = join(import.meta.dirname, '..')
-const COMMAND = join(PACKAGES, 'cli')
+const COMMAND = folderOf('cli')
 
 function linkCommand() {
   const folder = join(ROOT, 'node_modules', '.bin')

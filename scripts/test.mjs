@@ -13,7 +13,7 @@ import '../packages/cli/bin/node-version.js'
 import { chmodSync, mkdtempSync, readFileSync, realpathSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { delimiter, join } from 'node:path'
-import { killProcessesOf } from './processes.mjs'
+import { killProcessesOf } from './test-run/processes.mjs'
 import { ensureBuilt, pnpm, ROOT, run } from './workspace.mjs'
 
 const OWN_FLAGS = new Set([

@@ -1,4 +1,3 @@
-// Brings a checkout into a state in which it runs, and says what it does on the way.
 import { spawnSync } from 'node:child_process'
 import { createHash } from 'node:crypto'
 import {
@@ -12,11 +11,12 @@ import {
 } from 'node:fs'
 import { createRequire } from 'node:module'
 import { dirname, isAbsolute, join } from 'node:path'
+// Brings a checkout into a state in which it runs, and says what it does on the way.
+import { folderOf, PACKAGE_NAMES } from './package-folders.mjs'
 
 export const ROOT = join(import.meta.dirname, '..')
 /** Of the packages of this repository. */
 export const SCOPE = '@bcos-ts/'
-export const PACKAGES = join(ROOT, 'packages')
 /** How an exclusion in `files` of a package.json starts. */
 const ANY = '!**/*'
 const STAMP = join(ROOT, 'node_modules', '.bcos-ts-installed')
@@ -85,7 +85,7 @@ function installIfChanged() {
 export function ensureBuilt() {
   installIfChanged()
   console.log('Building the packages and the web console (about ten seconds, the first time) …')
-  must(run(process.execPath, ['scripts/build-code.mjs']), 'the build')
+  must(run(process.execPath, ['scripts/build/build-code.mjs']), 'the build')
 }
 
 /** The bundler. It exists only after the installation. */
@@ -93,14 +93,12 @@ export const rolldown = () => createRequire(join(ROOT, 'tools', 'package.json'))
 
 /** The package.json of a package, by the name of its folder. */
 export function manifestOf(name) {
-  return JSON.parse(readFileSync(join(PACKAGES, name, 'package.json'), 'utf8'))
+  return JSON.parse(readFileSync(join(folderOf(name), 'package.json'), 'utf8'))
 }
 
-/** The folders of the packages that users can install. */
+/** The names of the packages that users can install. */
 export function publicPackages() {
-  return readdirSync(PACKAGES).filter(
-    (name) => existsSync(join(PACKAGES, name, 'package.json')) && manifestOf(name).private !== true,
-  )
+  return PACKAGE_NAMES.filter((name) => manifestOf(name).private !== true)
 }
 
 /**
@@ -111,8 +109,8 @@ function filesOf(name) {
   const { files } = manifestOf(name)
   const excluded = files.filter((one) => one.startsWith(ANY)).map((one) => one.slice(ANY.length))
   const below = (path) =>
-    statSync(join(PACKAGES, name, path)).isDirectory()
-      ? readdirSync(join(PACKAGES, name, path)).flatMap((child) => below(`${path}/${child}`))
+    statSync(join(folderOf(name), path)).isDirectory()
+      ? readdirSync(join(folderOf(name), path)).flatMap((child) => below(`${path}/${child}`))
       : [path]
   return ['package.json', 'README.md', ...files.filter((one) => !one.startsWith(ANY))]
     .flatMap(below)
@@ -123,7 +121,7 @@ function filesOf(name) {
 export function copyPackage(name, folder) {
   for (const path of filesOf(name)) {
     mkdirSync(dirname(join(folder, path)), { recursive: true })
-    copyFileSync(join(PACKAGES, name, path), join(folder, path))
+    copyFileSync(join(folderOf(name), path), join(folder, path))
   }
   copyFileSync(join(ROOT, 'LICENSE'), join(folder, 'LICENSE'))
 }

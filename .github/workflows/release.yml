@@ -49,7 +49,7 @@ jobs:
           node-version-file: .nvmrc
           package-manager-cache: false
       # The registry refuses provenance from another repository than the manifest names.
-      - run: node scripts/set-repository.mjs "$GITHUB_SERVER_URL/$GITHUB_REPOSITORY"
+      - run: node scripts/release/set-repository.mjs "$GITHUB_SERVER_URL/$GITHUB_REPOSITORY"
       - run: npm run release:publish -- --registry "$REGISTRY"
         env:
           NPM_CONFIG_PROVENANCE: 'true'

@@ -11,7 +11,7 @@ import ts from 'typescript'
 import { publicModules } from './modules.ts'
 
 const ROOT = join(import.meta.dirname, '..', '..')
-const modules = publicModules(ROOT)
+const modules = publicModules()
 const names = [...new Set(modules.map(({ packageName }) => packageName))]
 const { packageManager } = JSON.parse(readFileSync(join(ROOT, 'package.json'), 'utf8'))
 

@@ -1,5 +1,6 @@
-import { existsSync, readdirSync, readFileSync } from 'node:fs'
+import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { folderOf, PACKAGE_NAMES } from '../package-folders.mjs'
 
 /** One name that programs import, such as `@bcos-ts/crypto/sm3`. */
 export interface PublicModule {
@@ -12,18 +13,16 @@ type Manifest = Readonly<
   Record<'exports', Readonly<Record<string, string | Readonly<Record<string, string>>>>>
 >
 
-export function publicModules(root: string): readonly PublicModule[] {
-  const folder = join(root, 'packages')
-  return readdirSync(folder).flatMap((packageName) => {
-    const manifest = join(folder, packageName, 'package.json')
-    if (!existsSync(manifest)) return []
+export function publicModules(): readonly PublicModule[] {
+  return PACKAGE_NAMES.flatMap((packageName) => {
+    const manifest = join(folderOf(packageName), 'package.json')
     const { exports = {} }: Partial<Manifest> = JSON.parse(readFileSync(manifest, 'utf8'))
     return Object.entries(exports).flatMap(([path, target]) => {
       const source =
         typeof target === 'string' ? undefined : (target['@bcos-ts/source'] ?? target['types'])
       if (source === undefined) return []
       const name = `@bcos-ts/${packageName}${path.slice(1)}`
-      return { name, packageName, source: join(folder, packageName, source) }
+      return { name, packageName, source: join(folderOf(packageName), source) }
     })
   })
 }

@@ -8,7 +8,7 @@ export interface PublicSources {
   readonly program: ts.Program
 }
 
-export function publicSources(root: string): PublicSources {
-  const modules = publicModules(root)
+export function publicSources(): PublicSources {
+  const modules = publicModules()
   return { modules, program: sourceProgram(modules, readDeclarations) }
 }

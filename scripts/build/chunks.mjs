@@ -3,8 +3,8 @@
 // `dist/NAME.js` still exports what `src/NAME.ts` does, from its chunk, so tests of single modules run the shipped code.
 import { readFileSync } from 'node:fs'
 import { dirname, isAbsolute, join, resolve } from 'node:path'
-import { readJson } from '../manifests.mjs'
 import { rolldown } from '../workspace.mjs'
+import { readJson } from './manifests.mjs'
 import { pathBetween, sourcesIn, stemOf } from './outputs.mjs'
 
 /** A path that starts at the module itself, in one of the two forms that a chunk can keep. */

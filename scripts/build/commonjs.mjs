@@ -1,8 +1,9 @@
+import { isAbsolute, join } from 'node:path'
 // Copies built packages into CommonJS, for loaders that cannot require an ES module, such as that of Jest. An entry
 // asks for that with the condition `require`. Node.js and bundlers take `module-sync` and `module` there, so that they
 // load each package once, however it is imported.
-import { isAbsolute, join } from 'node:path'
-import { manifestOf, PACKAGES, rolldown, ROOT } from '../workspace.mjs'
+import { folderOf } from '../package-folders.mjs'
+import { manifestOf, rolldown, ROOT } from '../workspace.mjs'
 import { NOTICES, noticesOf } from './notices.mjs'
 import { pathBetween } from './outputs.mjs'
 
@@ -34,7 +35,7 @@ function stemOf(path) {
 export async function commonJsOf(name, folder) {
   const entries = Object.values(manifestOf(name).exports ?? {})
     .filter((entry) => entry.require !== undefined)
-    .map((entry) => [stemOf(entry.require.default), join(PACKAGES, name, entry.default)])
+    .map((entry) => [stemOf(entry.require.default), join(folderOf(name), entry.default)])
   if (entries.length === 0) return []
   const { output } = await rolldown().build({
     cwd: ROOT,

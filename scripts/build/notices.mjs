@@ -1,7 +1,7 @@
 // The licences of other packages whose code a bundle contains. Each bundling step writes them beside its output.
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { readJson } from '../manifests.mjs'
+import { readJson } from './manifests.mjs'
 import { filesIn } from './outputs.mjs'
 
 /** The name of each file with notices. */

@@ -1,4 +1,4 @@
-// The settings of VitePress. `scripts/site/write-pages.ts` writes its sources.
+// The settings of VitePress. `scripts/docs/site/write-pages.ts` writes its sources.
 import { readFileSync } from 'node:fs'
 
 const sidebars = JSON.parse(

@@ -31,7 +31,7 @@ import { portableSm3Kdf } from '@bcos-ts/crypto/sm3-kdf'
 import { portableSm4Cbc, portableSm4Ctr, portableSm4Ecb } from '@bcos-ts/crypto/sm4'
 import { portableSm4Gcm } from '@bcos-ts/crypto/sm4-gcm'
 import * as v2 from 'sm-crypto-v2'
-import { withRange } from '../../../scripts/figures/page.ts'
+import { withRange } from '../../../scripts/bench/figures/page.ts'
 
 const ROUNDS = 11
 const ROUND_MICROSECONDS = 60_000

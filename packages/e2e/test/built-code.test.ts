@@ -1,5 +1,3 @@
-// @module-tag system
-/** What joining modules into chunks must keep, and what a start must not load. */
 import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -7,6 +5,9 @@ import { pathToFileURL } from 'node:url'
 import { withSourcePositions } from '@bcos-ts/shell/internal/process'
 import { build } from 'esbuild'
 import { expect, it, onTestFinished } from 'vitest'
+// @module-tag system
+/** What joining modules into chunks must keep, and what a start must not load. */
+import { folderOf, PACKAGE_NAMES } from '../../../scripts/package-folders.mjs'
 import { runProgram } from '../../cli/test/support.ts'
 import { BUILT_COMMAND } from './chain-kit.ts'
 
@@ -42,29 +43,27 @@ it('the node loads no optional part before it is used', async () => {
 })
 
 it('each module is in one chunk, so that no class exists twice', () => {
-  const sources = readdirSync(PACKAGES)
-    .filter((name) => name !== 'e2e')
-    .flatMap((name) => {
-      const dist = join(PACKAGES, name, 'dist')
-      return readdirSync(dist, { recursive: true, encoding: 'utf8' })
-        .filter((path) => path.endsWith('.js.map') && !path.startsWith('for-browsers'))
-        .flatMap((path) => {
-          const map: { sources: string[] } = JSON.parse(readFileSync(join(dist, path), 'utf8'))
-          return map.sources.map((source) => join(dist, path, '..', source))
-        })
-    })
+  const sources = PACKAGE_NAMES.filter((name) => name !== 'e2e').flatMap((name) => {
+    const dist = join(folderOf(name), 'dist')
+    return readdirSync(dist, { recursive: true, encoding: 'utf8' })
+      .filter((path) => path.endsWith('.js.map') && !path.startsWith('for-browsers'))
+      .flatMap((path) => {
+        const map: { sources: string[] } = JSON.parse(readFileSync(join(dist, path), 'utf8'))
+        return map.sources.map((source) => join(dist, path, '..', source))
+      })
+  })
   expect(sources.length).toBeGreaterThan(1000)
   expect(sources).toEqual([...new Set(sources)])
 })
 
 it('each entry exports exactly what its source does', async () => {
-  const entries = readdirSync(PACKAGES).flatMap((name) => {
-    const { exports = {} } = JSON.parse(readFileSync(join(PACKAGES, name, 'package.json'), 'utf8'))
+  const entries = PACKAGE_NAMES.flatMap((name) => {
+    const { exports = {} } = JSON.parse(readFileSync(join(folderOf(name), 'package.json'), 'utf8'))
     return Object.values<Record<string, string>>(exports).map((target) => ({ name, target }))
   })
   const exportsOf = async (condition: string) => {
     const entryPoints = entries.flatMap(({ name, target: { [condition]: file } }, at) =>
-      file === undefined ? [] : { in: join(PACKAGES, name, file), out: `${name}-${at}` },
+      file === undefined ? [] : { in: join(folderOf(name), file), out: `${name}-${at}` },
     )
     const { metafile } = await build({
       entryPoints,

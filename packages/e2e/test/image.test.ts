@@ -9,7 +9,7 @@ import { afterAll, beforeAll, expect, it } from 'vitest'
 import { installedPackages, isLocked } from './untested-packages.ts'
 
 const ROOT = join(import.meta.dirname, '..', '..', '..')
-const SCRIPT = 'scripts/install-command.mjs'
+const SCRIPT = 'scripts/release/install-command.mjs'
 const prefix = mkdtempSync(join(tmpdir(), 'bcos-ts-image-'))
 const command = join(prefix, 'lib/node_modules/@bcos-ts/cli')
 const env = { PATH: process.env['PATH'] }

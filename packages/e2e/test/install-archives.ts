@@ -9,6 +9,7 @@ import {
 } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { promisify } from 'node:util'
+import { folderOf } from '../../../scripts/package-folders.mjs'
 
 const run = promisify(execFile)
 const ROOT = join(import.meta.dirname, '..', '..', '..')
@@ -25,7 +26,7 @@ export async function installArchives(
 ): Promise<string> {
   const [archives, modules] = [join(folder, 'archives'), join(folder, 'node_modules')]
   await run(process.execPath, [
-    join(ROOT, 'scripts', 'pack.mjs'),
+    join(ROOT, 'scripts', 'release', 'pack.mjs'),
     archives,
     ...packages,
     '--no-build',
@@ -39,7 +40,7 @@ export async function installArchives(
     const { dependencies = {} } = JSON.parse(readFileSync(join(target, 'package.json'), 'utf8'))
     for (const other of Object.keys(dependencies)) {
       const link = join(modules, other)
-      const own = join(ROOT, 'packages', name, 'node_modules', other)
+      const own = join(folderOf(name), 'node_modules', other)
       // The command also names the dependencies of others, which find them in the checkout.
       if (other.startsWith(SCOPE) || existsSync(link) || !existsSync(own)) continue
       mkdirSync(dirname(link), { recursive: true })

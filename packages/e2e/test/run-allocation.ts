@@ -6,7 +6,7 @@
  * It ends with exit code 3 above the limit.
  */
 import { argv, exit, stdout } from 'node:process'
-import { reportFigures } from '../../../scripts/figures/report.mjs'
+import { reportFigures } from '../../../scripts/bench/figures/report.mjs'
 import { traceTransfers } from './traced-node.ts'
 
 /** The aim is 10 KB. */

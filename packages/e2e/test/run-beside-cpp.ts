@@ -12,7 +12,7 @@ import { resolve } from 'node:path'
 import { exit, stdout } from 'node:process'
 import { parseArgs } from 'node:util'
 import type { Measurement } from '@bcos-ts/bench/internal'
-import { withRange } from '../../../scripts/figures/page.ts'
+import { withRange } from '../../../scripts/bench/figures/page.ts'
 import { LOAD } from './others/load.ts'
 import { measure, type Setup } from './others/measure.ts'
 

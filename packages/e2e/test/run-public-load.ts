@@ -15,7 +15,7 @@ import { bigIntToBytes, concatBytes, messageOf, systemRandom, to0x } from '@bcos
 import { prepareChain, startNodes } from '@bcos-ts/provision'
 import { TokenFolder } from '@bcos-ts/rpc/internal'
 import { startDatabaseServer } from '@bcos-ts/testing/servers'
-import { reportFigures } from '../../../scripts/figures/report.mjs'
+import { reportFigures } from '../../../scripts/bench/figures/report.mjs'
 import { call, DAG_TRANSFER } from '../../node/bench/workloads.ts'
 import { COMMAND, testPorts } from './chain-kit.ts'
 import { logOf, setKeys } from './node-files.ts'

@@ -9,8 +9,8 @@
 import { resolve } from 'node:path'
 import { stdout } from 'node:process'
 import { parseArgs } from 'node:util'
-import { withRange } from '../../../scripts/figures/page.ts'
-import { reportFigures } from '../../../scripts/figures/report.mjs'
+import { withRange } from '../../../scripts/bench/figures/page.ts'
+import { reportFigures } from '../../../scripts/bench/figures/report.mjs'
 import { type Read, readsOf, writeHistory } from './reads/history.ts'
 import { type Request, sendEach, type Server, startAnvil, startNode } from './reads/servers.ts'
 

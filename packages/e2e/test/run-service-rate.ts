@@ -15,7 +15,7 @@ import { createNodeSuites } from '@bcos-ts/crypto/node'
 import { TOKEN_ABIS } from '@bcos-ts/protocol/internal/abi'
 import { Client, Contract, generateAccount, httpTransport, type Transport } from '@bcos-ts/sdk'
 import { webSocketTransport } from '@bcos-ts/sdk/websocket'
-import { reportFigures } from '../../../scripts/figures/report.mjs'
+import { reportFigures } from '../../../scripts/bench/figures/report.mjs'
 import { TestAlliance } from './alliance/fixture.ts'
 import { GROUP, type Member, startMembers } from './service/members.ts'
 

@@ -33,7 +33,7 @@ import {
   NativeContract,
 } from '@bcos-ts/sdk'
 import { compileContract, INCLUDED_FOLDER, sourcesOfFile } from '@bcos-ts/solidity'
-import { reportFigures } from '../../../scripts/figures/report.mjs'
+import { reportFigures } from '../../../scripts/bench/figures/report.mjs'
 import { startTestChain } from './chain-kit.ts'
 
 const SELL = 'sell(bytes32,address,uint256)'

@@ -9,7 +9,7 @@ import { performance } from 'node:perf_hooks'
 import { createEntryCipher } from '@bcos-ts/crypto/entry-cipher'
 import { nodeBlockEngines } from '@bcos-ts/crypto/internal/node'
 import type { ChainIndex, IndexPage } from '@bcos-ts/protocol/ports'
-import { reportFigures } from '../../../scripts/figures/report.mjs'
+import { reportFigures } from '../../../scripts/bench/figures/report.mjs'
 import { createIndexer, indexFolder } from '../src/index.ts'
 import { addressOf, busyBlock, LEDGER, START_MS, suite, TOKEN } from '../test/made-chain.ts'
 

@@ -11,7 +11,7 @@ import { join } from 'node:path'
 import { cachedStorage } from '@bcos-ts/storage-crud'
 import { withHistory } from '@bcos-ts/storage-crud/history'
 import { createLevelStorage } from '@bcos-ts/storage-crud/level'
-import { reportFigures } from '../../../scripts/figures/report.mjs'
+import { reportFigures } from '../../../scripts/bench/figures/report.mjs'
 import { benchChain, suite } from './chain.ts'
 import { serialWorkloads, type Workload } from './workloads.ts'
 

@@ -13,7 +13,7 @@ import { toHex } from '@bcos-ts/common'
 import type { Transaction } from '@bcos-ts/protocol'
 import { cachedStorage } from '@bcos-ts/storage-crud'
 import { createLevelReader, createLevelStorage } from '@bcos-ts/storage-crud/internal/level'
-import { reportFigures } from '../../../scripts/figures/report.mjs'
+import { reportFigures } from '../../../scripts/bench/figures/report.mjs'
 import { serveSnapshots } from '../../chain-data/src/snapshot/serve-snapshots.ts'
 import { benchChain } from './chain.ts'
 import {

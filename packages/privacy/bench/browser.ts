@@ -1,7 +1,7 @@
 /** Prints how long Node.js and Chromium need for proofs and signatures: `pnpm --filter @bcos-ts/privacy browser [--node-only]`. */
 import { join } from 'node:path'
 import { build, defaultClientConditions } from 'vite'
-import { reportFigures } from '../../../scripts/figures/report.mjs'
+import { reportFigures } from '../../../scripts/bench/figures/report.mjs'
 import { openBrowser, whyNoBrowser } from '../../web/test/browser.ts'
 import { timeAll } from './page.ts'
 

@@ -1,10 +1,11 @@
+import { execFileSync, spawnSync } from 'node:child_process'
+import { existsSync, mkdirSync, readdirSync, symlinkSync } from 'node:fs'
+import { join } from 'node:path'
 /**
  * An earlier release from the history of this repository, compiled with the tools and libraries of the present one.
  * @module
  */
-import { execFileSync, spawnSync } from 'node:child_process'
-import { existsSync, mkdirSync, readdirSync, symlinkSync } from 'node:fs'
-import { join } from 'node:path'
+import { folderOf } from '../../../../scripts/package-folders.mjs'
 
 const ROOT = join(import.meta.dirname, '../../../..')
 /** A commit of 0.1.0. It has alliances and orderers, but no service and no backups of members. */
@@ -33,14 +34,11 @@ export function buildEarlierRelease(folder: string, commit: string = EARLIER_REL
   execFileSync('tar', ['-xf', archive], { cwd })
   for (const name of readdirSync(join(cwd, 'packages'))) {
     symlinkSync(join(cwd, 'packages', name), join(scope, name))
-    linkLibraries(
-      join(ROOT, 'packages', name, 'node_modules'),
-      join(cwd, 'packages', name, 'node_modules'),
-    )
+    linkLibraries(join(folderOf(name), 'node_modules'), join(cwd, 'packages', name, 'node_modules'))
   }
   symlinkSync(join(ROOT, 'node_modules'), join(cwd, 'node_modules'))
   symlinkSync(join(ROOT, 'node_modules/.pnpm/node_modules'), join(folder, 'node_modules'))
-  execFileSync(process.execPath, [join(ROOT, 'scripts/build-other-release.mjs'), cwd])
+  execFileSync(process.execPath, [join(ROOT, 'scripts/build/build-other-release.mjs'), cwd])
   return join(cwd, 'packages/cli/bin/bcos-ts.js')
 }
 

@@ -1,40 +1,34 @@
-/**
- * Bundles the built packages into one file for a test run. Each start would otherwise load hundreds of
- * modules, and the tests start hundreds of processes and threads. `binary.test.ts`, the examples and
- * `docs/installation.test.ts` run the code as built.
- * @module
- */
-import {
-  copyFileSync,
-  mkdtempSync,
-  readdirSync,
-  readFileSync,
-  rmSync,
-  writeFileSync,
-} from 'node:fs'
+import { copyFileSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { createRequire } from 'node:module'
 import { tmpdir } from 'node:os'
 import { basename, dirname, join, resolve } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { build, type Plugin } from 'esbuild'
 import type { TestProject } from 'vitest/node'
+/**
+ * Bundles the built packages into one file for a test run. Each start would otherwise load hundreds of
+ * modules, and the tests start hundreds of processes and threads. `binary.test.ts`, the examples and
+ * `docs/installation.test.ts` run the code as built.
+ * @module
+ */
+import { folderOf, PACKAGE_NAMES } from '../../../../scripts/package-folders.mjs'
 import { isBundled } from './imports.ts'
 
 const PACKAGES = join(import.meta.dirname, '..', '..', '..')
-const COMMAND = join(PACKAGES, 'cli/bin/bcos-ts.js')
-const MAIN = join(PACKAGES, 'cli/dist/run-process.js')
+const COMMAND = join(folderOf('cli'), 'bin/bcos-ts.js')
+const MAIN = join(folderOf('cli'), 'dist/run-process.js')
 /** These threads start often and need little code, so each has a small bundle of its own. */
 const SMALL_THREADS = [
-  'crypto/dist/node/batches/batch-worker.js',
-  'service/dist/lists/reading/list-thread.js',
-  'storage-mongodb/dist/mongo-thread.js',
-  'storage-sql/dist/database-thread.js',
-].map((file) => join(PACKAGES, file))
+  join(folderOf('crypto'), 'dist/node/batches/batch-worker.js'),
+  join(folderOf('service'), 'dist/lists/reading/list-thread.js'),
+  join(folderOf('storage-mongodb'), 'dist/mongo-thread.js'),
+  join(folderOf('storage-sql'), 'dist/database-thread.js'),
+]
 const LARGE_THREADS = [
-  'evm-ethereumjs/dist/evm-thread.js',
-  'node/dist/threads/thread.js',
-  'service/dist/service-thread.js',
-].map((file) => join(PACKAGES, file))
+  join(folderOf('evm-ethereumjs'), 'dist/evm-thread.js'),
+  join(folderOf('node'), 'dist/threads/thread.js'),
+  join(folderOf('service'), 'dist/service-thread.js'),
+]
 const THREADS = [...SMALL_THREADS, ...LARGE_THREADS]
 
 /** Packages that load native code from their own folder. */
@@ -82,13 +76,13 @@ function keepPaths(folder: string, unbundled: RegExp): Plugin {
 type Entry = readonly [name: string, file: string]
 
 function listEntries(): Entry[] {
-  return readdirSync(PACKAGES).flatMap((folder) => {
+  return PACKAGE_NAMES.map(folderOf).flatMap((folder) => {
     const manifest: { name: string; exports?: Record<string, { default?: string }> } = JSON.parse(
-      readFileSync(join(PACKAGES, folder, 'package.json'), 'utf8'),
+      readFileSync(join(folder, 'package.json'), 'utf8'),
     )
     return Object.entries(manifest.exports ?? {}).flatMap(([entry, { default: file }]) => {
       const name = manifest.name + entry.slice(1)
-      return file !== undefined && isBundled(name) ? [[name, join(PACKAGES, folder, file)]] : []
+      return file !== undefined && isBundled(name) ? [[name, join(folder, file)]] : []
     })
   })
 }

@@ -1,13 +1,14 @@
-/** Which test runs which page. */
 import { existsSync, readdirSync } from 'node:fs'
 import { join } from 'node:path'
+/** Which test runs which page. */
+import { PACKAGE_NAMES, pathOf } from '../../../../scripts/package-folders.mjs'
 import { ROOT } from './blocks.ts'
 
 export const guide = (name: string): string => `docs/guides/${name}.md`
 
 export const READMES: readonly string[] = [
   'README.md',
-  ...readdirSync(join(ROOT, 'packages')).map((name) => `packages/${name}/README.md`),
+  ...PACKAGE_NAMES.map((name) => `${pathOf(name)}/README.md`),
 ].filter((page) => existsSync(join(ROOT, page)))
 
 export const GUIDES: readonly string[] = readdirSync(join(ROOT, 'docs/guides'))

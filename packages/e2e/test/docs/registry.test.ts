@@ -51,7 +51,7 @@ describe('a registry', { timeout: TIMEOUT_MS }, () => {
   })
 
   it('gets nothing unless the command names it', async () => {
-    const refused = run('.', `node '${ROOT}/scripts/publish.mjs' --no-build`)
+    const refused = run('.', `node '${ROOT}/scripts/release/publish.mjs' --no-build`)
     await expect(refused).rejects.toThrow('Nothing was published. Name the registry')
   })
 

@@ -1,5 +1,5 @@
 // @module-tag system
-/** The programs of the released manual work with today's packages. `scripts/manual.test.ts` checks its names. */
+/** The programs of the released manual work with today's packages. `scripts/release/manual.test.ts` checks its names. */
 import { execFileSync, spawnSync } from 'node:child_process'
 import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'

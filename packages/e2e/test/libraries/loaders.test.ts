@@ -1,5 +1,3 @@
-// @module-tag system
-/** The SDK and the cryptography work, however a program loads them. */
 import { exec, execFile } from 'node:child_process'
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
@@ -9,10 +7,12 @@ import { startDevChain } from '@bcos-ts/dev-chain'
 import type { DevNode } from '@bcos-ts/node'
 import { build, type BuildOptions } from 'esbuild'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+// @module-tag system
+/** The SDK and the cryptography work, however a program loads them. */
+import { folderOf } from '../../../../scripts/package-folders.mjs'
 import { installArchives } from '../install-archives.ts'
 
 const HERE = import.meta.dirname
-const ROOT = join(HERE, '..', '..', '..', '..')
 const WITH_COMMONJS = ['common', 'crypto', 'protocol', 'light-client', 'secure-link', 'sdk']
 const JEST = 'jest@30.5.2'
 
@@ -69,7 +69,7 @@ const scriptFor = (options: BuildOptions): string =>
   `${programFor(options)}main('${chain.url}').then(console.log)`
 
 it.each(WITH_COMMONJS)('every entry of %s has a copy in CommonJS', (name) => {
-  const { exports } = JSON.parse(readFileSync(join(ROOT, 'packages', name, 'package.json'), 'utf8'))
+  const { exports } = JSON.parse(readFileSync(join(folderOf(name), 'package.json'), 'utf8'))
   const entries = Object.keys(exports).filter((entry) => !/compliance|\.json$/.test(entry))
   expect(
     entries.filter((entry) => exports[entry].require?.['module-sync'] !== exports[entry].default),
