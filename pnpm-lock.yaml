@@ -697,6 +697,9 @@ importers:
 
   packages/bench:
     dependencies:
+      '@bcos-ts/chain-builder':
+        specifier: workspace:^
+        version: link:../chain-builder
       '@bcos-ts/common':
         specifier: workspace:^
         version: link:../common
@@ -709,9 +712,6 @@ importers:
       '@bcos-ts/protocol':
         specifier: workspace:^
         version: link:../protocol
-      '@bcos-ts/provision':
-        specifier: workspace:^
-        version: link:../provision
       '@bcos-ts/sdk':
         specifier: workspace:^
         version: link:../sdk
@@ -724,6 +724,37 @@ importers:
       '@bcos-ts/solidity':
         specifier: workspace:^
         version: link:../solidity
+    devDependencies:
+      '@types/node':
+        specifier: 'catalog:'
+        version: 26.6.12
+
+  packages/chain-builder:
+    dependencies:
+      '@bcos-ts/chain-data':
+        specifier: workspace:^
+        version: link:../chain-data
+      '@bcos-ts/common':
+        specifier: workspace:^
+        version: link:../common
+      '@bcos-ts/crypto':
+        specifier: workspace:^
+        version: link:../crypto
+      '@bcos-ts/node':
+        specifier: workspace:^
+        version: link:../node
+      '@bcos-ts/protocol':
+        specifier: workspace:^
+        version: link:../protocol
+      '@bcos-ts/sdk':
+        specifier: workspace:^
+        version: link:../sdk
+      '@bcos-ts/shell':
+        specifier: workspace:^
+        version: link:../shell
+      modern-tar:
+        specifier: 'catalog:'
+        version: 0.8.7
     devDependencies:
       '@types/node':
         specifier: 'catalog:'
@@ -780,6 +811,9 @@ importers:
       '@bcos-ts/bench':
         specifier: workspace:^
         version: link:../bench
+      '@bcos-ts/chain-builder':
+        specifier: workspace:^
+        version: link:../chain-builder
       '@bcos-ts/chain-data':
         specifier: workspace:^
         version: link:../chain-data
@@ -1022,6 +1056,9 @@ importers:
       '@bcos-ts/alliance':
         specifier: workspace:^
         version: link:../alliance
+      '@bcos-ts/chain-builder':
+        specifier: workspace:^
+        version: link:../chain-builder
       '@bcos-ts/chain-data':
         specifier: workspace:^
         version: link:../chain-data
@@ -1090,6 +1127,9 @@ importers:
       '@bcos-ts/bench':
         specifier: workspace:^
         version: link:../bench
+      '@bcos-ts/chain-builder':
+        specifier: workspace:^
+        version: link:../chain-builder
       '@bcos-ts/chain-data':
         specifier: workspace:^
         version: link:../chain-data
@@ -1596,6 +1636,9 @@ importers:
       '@bcos-ts/alliance':
         specifier: workspace:^
         version: link:../alliance
+      '@bcos-ts/chain-builder':
+        specifier: workspace:^
+        version: link:../chain-builder
       '@bcos-ts/chain-data':
         specifier: workspace:^
         version: link:../chain-data
@@ -1623,9 +1666,6 @@ importers:
       '@bcos-ts/shell':
         specifier: workspace:^
         version: link:../shell
-      modern-tar:
-        specifier: 'catalog:'
-        version: 0.8.7
     devDependencies:
       '@bcos-ts/solidity':
         specifier: workspace:^
@@ -1676,6 +1716,9 @@ importers:
         specifier: 'catalog:'
         version: 2.5.0
     devDependencies:
+      '@bcos-ts/chain-builder':
+        specifier: workspace:^
+        version: link:../chain-builder
       '@types/node':
         specifier: 'catalog:'
         version: 26.6.12

@@ -105,7 +105,9 @@ const MAY_IMPORT: Readonly<Record<string, readonly string[]>> = {
     'shell',
     'storage-crud',
   ],
+  'chain-builder': ['chain-data', 'common', 'crypto', 'node', 'protocol', 'sdk', 'shell'],
   provision: [
+    'chain-builder',
     'recovery',
     'alliance',
     'chain-data',
@@ -133,13 +135,14 @@ const MAY_IMPORT: Readonly<Record<string, readonly string[]>> = {
     'crypto',
     'privacy',
     'protocol',
-    'provision',
+    'chain-builder',
     'sdk',
     'secure-link',
     'shell',
     'solidity',
   ],
   doctor: [
+    'chain-builder',
     'recovery',
     'alliance',
     'chain-data',
@@ -155,6 +158,7 @@ const MAY_IMPORT: Readonly<Record<string, readonly string[]>> = {
     'storage-crud',
   ],
   cli: [
+    'chain-builder',
     'service',
     'recovery',
     'documents',

@@ -1,6 +1,6 @@
 import { type ChildProcess, spawn } from 'node:child_process'
 import { createInterface } from 'node:readline'
-import { endProcess } from '@bcos-ts/provision/internal'
+import { endProcess } from '@bcos-ts/chain-builder/internal'
 import { BenchFailedError } from '@bcos-ts/shell/internal'
 
 /** A chain whose nodes share one separate process. */

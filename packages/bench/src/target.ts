@@ -5,16 +5,16 @@
 import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { createNodeSuites } from '@bcos-ts/crypto/node'
-import type { OptionalExtension } from '@bcos-ts/protocol/internal'
-import { withKeys } from '@bcos-ts/protocol/internal/ini'
 import {
   allConnected,
   freePorts,
   type NodeProcess,
   prepareChain,
   startNodes,
-} from '@bcos-ts/provision/internal'
+} from '@bcos-ts/chain-builder/internal'
+import { createNodeSuites } from '@bcos-ts/crypto/node'
+import type { OptionalExtension } from '@bcos-ts/protocol/internal'
+import { withKeys } from '@bcos-ts/protocol/internal/ini'
 import { Client, httpTransport } from '@bcos-ts/sdk'
 import { BenchFailedError } from '@bcos-ts/shell/internal'
 import type { ChannelTarget } from './channel-sender.ts'

@@ -2,12 +2,12 @@
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
+import { type ChainPlan, writeChain } from '@bcos-ts/chain-builder/internal'
 import { systemClock } from '@bcos-ts/common'
 import { certificatesOfFile } from '@bcos-ts/crypto/certificate'
-import { type ChainPlan, writeChain } from '@bcos-ts/provision/internal'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import { planChain, textOf } from '../../chain-builder/test/support.ts'
 import { planOrganisation } from '../../provision/src/alliance/create/plan-organisation.ts'
-import { planChain, textOf } from '../../provision/test/support.ts'
 import { bcosTs } from './support.ts'
 
 let folder: string

@@ -5,8 +5,8 @@ import { certificatesFromPem } from '@bcos-ts/crypto/certificate'
 import { parseNodeConfig } from '@bcos-ts/node/internal'
 import { writeChain } from '@bcos-ts/provision'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
+import { planChain } from '../../chain-builder/test/support.ts'
 import { outsideFile } from '../../crypto/test/outside-files.ts'
-import { planChain } from '../../provision/test/support.ts'
 import { bcosTs } from './support.ts'
 
 let folder: string

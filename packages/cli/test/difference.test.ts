@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import type { ExecutionDifference } from '@bcos-ts/protocol/internal/ports'
 import { parseHostList, writeChain } from '@bcos-ts/provision'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { planChain } from '../../provision/test/support.ts'
+import { planChain } from '../../chain-builder/test/support.ts'
 import { bcosTs } from './support.ts'
 
 const HASHES = ['a1'.repeat(32), 'b2'.repeat(32)] as const

@@ -1,7 +1,7 @@
 import { join } from 'node:path'
 import { PassThrough } from 'node:stream'
+import { until } from '@bcos-ts/chain-builder/internal'
 import { HANG_MS } from '@bcos-ts/common/internal/testing'
-import { until } from '@bcos-ts/provision/internal'
 import { Terminal } from '@bcos-ts/shell/internal'
 import { main } from '../src/index.ts'
 

@@ -1,6 +1,6 @@
+import { listenObstacle } from '@bcos-ts/chain-builder/internal'
 import type { NodeFiles } from '@bcos-ts/node'
 import type { LinkTarget } from '@bcos-ts/protocol/internal/ports'
-import { listenObstacle } from '@bcos-ts/provision/internal'
 import { type Finding, ok, type Text, warning, wrong } from './finding.ts'
 import { say } from './messages.ts'
 

@@ -1,8 +1,8 @@
 // @module-tag system
 import { chmodSync, mkdirSync, readdirSync, readFileSync, renameSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
+import { allConnected, type NodeProcess, until } from '@bcos-ts/chain-builder/internal'
 import { HANG_MS } from '@bcos-ts/common/internal/testing'
-import { allConnected, type NodeProcess, until } from '@bcos-ts/provision/internal'
 import { Tables } from '@bcos-ts/sdk'
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it, vi } from 'vitest'
 import { bcosTs } from '../../cli/test/support.ts'

@@ -1,8 +1,8 @@
 // @module-tag system
 import { copyFileSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { allConnected, until } from '@bcos-ts/chain-builder/internal'
 import { HANG_MS } from '@bcos-ts/common/internal/testing'
-import { allConnected, until } from '@bcos-ts/provision/internal'
 import { Tables } from '@bcos-ts/sdk'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { bcosTs } from '../../cli/test/support.ts'

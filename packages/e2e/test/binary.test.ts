@@ -15,8 +15,8 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { parseHostList, writeChain } from '@bcos-ts/provision'
 import { afterEach, beforeEach, describe, expect, it, onTestFinished } from 'vitest'
+import { planChain } from '../../chain-builder/test/support.ts'
 import { runProgram } from '../../cli/test/support.ts'
-import { planChain } from '../../provision/test/support.ts'
 import { BUILT_COMMAND, testPorts } from './chain-kit.ts'
 
 const binary = async (...args: readonly string[]) =>

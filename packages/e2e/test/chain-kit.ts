@@ -7,9 +7,9 @@ import {
   type Ports,
   prepareChain,
   startNodes,
-} from '@bcos-ts/provision/internal'
+} from '@bcos-ts/chain-builder/internal'
 import { reservePorts } from '@bcos-ts/testing/servers'
-import { sharedRsaKey } from '../../provision/test/support.ts'
+import { sharedRsaKey } from '../../chain-builder/test/support.ts'
 
 /** The built command: nodes run as processes, as users run them. */
 export const BUILT_COMMAND = join(import.meta.dirname, '..', '..', 'cli', 'bin', 'bcos-ts.js')

@@ -5,6 +5,13 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import {
+  type NodeProcess,
+  parseHostList,
+  prepareChain,
+  startNodes,
+  until,
+} from '@bcos-ts/chain-builder/internal'
+import {
   type KeyManager,
   startKeyManager,
   SuperKeys,
@@ -12,17 +19,10 @@ import {
 import { systemClock } from '@bcos-ts/common'
 import { HANG_MS } from '@bcos-ts/common/internal/testing'
 import { startNode, startQueryServer } from '@bcos-ts/node/internal'
-import {
-  type NodeProcess,
-  parseHostList,
-  prepareChain,
-  startNodes,
-  until,
-} from '@bcos-ts/provision/internal'
 import { Client, generateAccount, httpTransport, Tables } from '@bcos-ts/sdk'
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest'
+import { sharedRsaKey } from '../../chain-builder/test/support.ts'
 import { bcosTs } from '../../cli/test/support.ts'
-import { sharedRsaKey } from '../../provision/test/support.ts'
 import { COMMAND, testPorts } from './chain-kit.ts'
 import {
   CHOICES,

@@ -6,8 +6,8 @@ import { cpSync, mkdtempSync, readFileSync, rmSync } from 'node:fs'
 import { connect, createServer, type Socket } from 'node:net'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
+import { allConnected, NodeProcess, until } from '@bcos-ts/chain-builder/internal'
 import { eventually, HANG_MS } from '@bcos-ts/common/internal/testing'
-import { allConnected, NodeProcess, until } from '@bcos-ts/provision/internal'
 import { Client, httpTransport } from '@bcos-ts/sdk'
 import {
   type DatabaseServer,

@@ -2,8 +2,8 @@
 /** `npm start -- --alliance`, and the commands that need real members. */
 import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { isFree } from '@bcos-ts/chain-builder/internal'
 import { until } from '@bcos-ts/common/internal/testing'
-import { isFree } from '@bcos-ts/provision/internal'
 import { reservePorts } from '@bcos-ts/testing/servers'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { bcosTs } from '../../cli/test/support.ts'

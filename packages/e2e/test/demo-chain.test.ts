@@ -3,10 +3,10 @@ import { mkdtempSync, rmSync } from 'node:fs'
 import { createServer } from 'node:net'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
+import { freePorts } from '@bcos-ts/chain-builder/internal'
 import { prepareChain } from '@bcos-ts/provision'
-import { freePorts } from '@bcos-ts/provision/internal'
 import { afterAll, expect, it } from 'vitest'
-import { sharedRsaKey } from '../../provision/test/support.ts'
+import { sharedRsaKey } from '../../chain-builder/test/support.ts'
 import { testPorts } from './chain-kit.ts'
 
 const parent = mkdtempSync(join(tmpdir(), 'bcos-ts-demo-'))

@@ -1,6 +1,7 @@
 // @module-tag system
 import { readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { allConnected, until } from '@bcos-ts/chain-builder/internal'
 import {
   type KeyManager,
   startKeyManager,
@@ -9,7 +10,6 @@ import {
 import { bytesToText, systemClock, systemRandom, toHex, utf8 } from '@bcos-ts/common'
 import { HANG_MS } from '@bcos-ts/common/internal/testing'
 import { privateKeyFromPem } from '@bcos-ts/crypto/key-file'
-import { allConnected, until } from '@bcos-ts/provision/internal'
 import { accountOf, Tables } from '@bcos-ts/sdk'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { bcosTs } from '../../cli/test/support.ts'

@@ -1,5 +1,5 @@
+import { allConnected, until } from '@bcos-ts/chain-builder/internal'
 import { HANG_MS } from '@bcos-ts/common/internal/testing'
-import { allConnected, until } from '@bcos-ts/provision/internal'
 // @module-tag long
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { account, allReach, DAG_TRANSFER, expectEqualBlocks, heightOf, Load } from './load.ts'

@@ -1,9 +1,9 @@
 // @module-tag system
 import { join } from 'node:path'
+import { until } from '@bcos-ts/chain-builder/internal'
 import { systemRandom } from '@bcos-ts/common'
 import { HANG_MS } from '@bcos-ts/common/internal/testing'
 import { guomiSuite } from '@bcos-ts/crypto'
-import { until } from '@bcos-ts/provision/internal'
 import { accountOf, Client, Contract } from '@bcos-ts/sdk'
 import { channelTransport } from '@bcos-ts/sdk/channel'
 import { readSdkFiles } from '@bcos-ts/shell/internal'

@@ -2,11 +2,11 @@
 /** The index of real nodes: crashes, rebuilding, a follower, and the tables in database servers. */
 import { readdirSync, readFileSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
+import { type NodeProcess, parseHostList, startNodes } from '@bcos-ts/chain-builder/internal'
 import { textToUtf8 } from '@bcos-ts/common'
 import { eventually } from '@bcos-ts/common/internal/testing'
 import { FollowedNode, serveIndex } from '@bcos-ts/indexer/server'
 import type { ChainIndex } from '@bcos-ts/protocol/ports'
-import { type NodeProcess, parseHostList, startNodes } from '@bcos-ts/provision/internal'
 import {
   addressOf,
   Client,

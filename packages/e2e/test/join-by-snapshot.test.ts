@@ -1,9 +1,9 @@
 // @module-tag long
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { joinGroups, NodeProcess, until } from '@bcos-ts/chain-builder/internal'
 import { HANG_MS } from '@bcos-ts/common/internal/testing'
 import { parseIni } from '@bcos-ts/protocol/internal/ini'
-import { joinGroups, NodeProcess, until } from '@bcos-ts/provision/internal'
 import { Tables } from '@bcos-ts/sdk'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { bcosTs } from '../../cli/test/support.ts'

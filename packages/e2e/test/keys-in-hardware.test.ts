@@ -1,9 +1,14 @@
 // @module-tag long
 import { copyFileSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
+import {
+  allConnected,
+  parseHostList,
+  renewCertificates,
+  until,
+} from '@bcos-ts/chain-builder/internal'
 import { startKeyManager, SuperKeys } from '@bcos-ts/chain-data/internal/key-manager'
 import { systemClock } from '@bcos-ts/common'
-import { allConnected, parseHostList, renewCertificates, until } from '@bcos-ts/provision/internal'
 import { generateAccount, Tables } from '@bcos-ts/sdk'
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest'
 import { bcosTs } from '../../cli/test/support.ts'

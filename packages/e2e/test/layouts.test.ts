@@ -1,7 +1,7 @@
 // @module-tag system
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'
-import { parseHostFile } from '@bcos-ts/provision/internal'
+import { parseHostFile } from '@bcos-ts/chain-builder/internal'
 import { describe, expect, it } from 'vitest'
 import { startTestChain, type TestChain } from './chain-kit.ts'
 import { Journal, Member, mine } from './scenario/network.ts'

@@ -1,6 +1,6 @@
+import { type NodeProcess, until } from '@bcos-ts/chain-builder/internal'
 import { systemRandom } from '@bcos-ts/common'
 import { HANG_MS } from '@bcos-ts/common/internal/testing'
-import { type NodeProcess, until } from '@bcos-ts/provision/internal'
 import { accountOf } from '@bcos-ts/sdk'
 import { expect } from 'vitest'
 import { standardSuite } from '../../crypto/test/fast-suites.ts'

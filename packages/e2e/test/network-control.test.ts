@@ -1,10 +1,10 @@
 // @module-tag system
 import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { allConnected, until } from '@bcos-ts/chain-builder/internal'
 import { utf8 } from '@bcos-ts/common'
 import { HANG_MS } from '@bcos-ts/common/internal/testing'
 import { ChannelType } from '@bcos-ts/protocol/channel'
-import { allConnected, until } from '@bcos-ts/provision/internal'
 import { ChannelClient } from '@bcos-ts/shell/internal/probe'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { startTestChain, type TestChain } from './chain-kit.ts'

@@ -3,6 +3,7 @@ import { randomBytes } from 'node:crypto'
 import { appendFileSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
+import { allConnected } from '@bcos-ts/chain-builder/internal'
 import {
   createHiddenAsset,
   createViewingKey,
@@ -11,7 +12,6 @@ import {
   issueHiddenAsset,
 } from '@bcos-ts/privacy'
 import { prepareChain } from '@bcos-ts/provision'
-import { allConnected } from '@bcos-ts/provision/internal'
 import { accountOf, Client, httpTransport, NativeContract } from '@bcos-ts/sdk'
 import { expect, it, onTestFinished } from 'vitest'
 import { COMMAND, setBlockInterval, testPorts } from './chain-kit.ts'

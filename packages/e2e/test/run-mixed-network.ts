@@ -19,7 +19,7 @@
  */
 import process, { argv, exit, stdout } from 'node:process'
 import { parseArgs } from 'node:util'
-import { parsePorts } from '@bcos-ts/provision/internal'
+import { parsePorts } from '@bcos-ts/chain-builder/internal'
 import { LinkFaults } from './chaos/link-faults.ts'
 import { releaseOf } from './compare/reference-node.ts'
 import { complaintsOf } from './mixed/logs.ts'

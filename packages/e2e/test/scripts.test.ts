@@ -14,8 +14,8 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { parseHostList, writeChain } from '@bcos-ts/provision'
 import { afterEach, beforeEach, describe, expect, it, onTestFinished } from 'vitest'
+import { planChain } from '../../chain-builder/test/support.ts'
 import { runProgram } from '../../cli/test/support.ts'
-import { planChain } from '../../provision/test/support.ts'
 
 /** Stands in the place of bcos-ts: says that it runs, takes signal files, ends on SIGTERM. */
 const PROGRAM = `

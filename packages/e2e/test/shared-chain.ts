@@ -5,8 +5,8 @@
  */
 import { readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { allConnected, type NodeProcess, until } from '@bcos-ts/chain-builder/internal'
 import { HANG_MS } from '@bcos-ts/common/internal/testing'
-import { allConnected, type NodeProcess, until } from '@bcos-ts/provision/internal'
 import type { Client } from '@bcos-ts/sdk'
 import { allowManagement, startTestChain, type TestChain } from './chain-kit.ts'
 

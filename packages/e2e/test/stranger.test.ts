@@ -1,11 +1,11 @@
 /** An unknown account calls every native function that writes, on each kind of new chain. It changes nothing of others. */
 import { readFileSync } from 'node:fs'
+import { buildChain, type ChainOptions, parseHostList } from '@bcos-ts/chain-builder/internal'
 import { concatBytes, fromHex, toHex } from '@bcos-ts/common'
 import type { KeyPair } from '@bcos-ts/crypto'
 import { type Receipt, versionRules } from '@bcos-ts/protocol'
 import { decodeErrorText, encodeAbi, selectorOf } from '@bcos-ts/protocol/internal/abi'
 import { parseGenesisFile } from '@bcos-ts/protocol/internal/ini'
-import { buildChain, type ChainOptions, parseHostList } from '@bcos-ts/provision/internal'
 import { describe, expect, it } from 'vitest'
 import { deployer, memoryChain, suites } from '../../node/test/memory-chain.ts'
 

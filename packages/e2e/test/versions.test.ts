@@ -1,9 +1,9 @@
 // @module-tag long
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { allConnected, until } from '@bcos-ts/chain-builder/internal'
 import { bytesToBigInt, fromHex } from '@bcos-ts/common'
 import { HANG_MS } from '@bcos-ts/common/internal/testing'
-import { allConnected, until } from '@bcos-ts/provision/internal'
 import { Client, Tables } from '@bcos-ts/sdk'
 import { channelTransport } from '@bcos-ts/sdk/channel'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'

@@ -1,5 +1,5 @@
+import { until } from '@bcos-ts/chain-builder/internal'
 import { HANG_MS } from '@bcos-ts/common/internal/testing'
-import { until } from '@bcos-ts/provision/internal'
 // @module-tag system
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { bcosTs } from '../../cli/test/support.ts'

@@ -23,7 +23,7 @@ import {
   LESS_INLINING,
   STAY_YOUNG,
   YOUNG_ALONE,
-} from '../../provision/src/process-options.ts'
+} from '../../chain-builder/src/process-options.ts'
 import { type BenchChain, benchChain } from './chain.ts'
 import { parallelWorkloads, type Workload } from './workloads.ts'
 

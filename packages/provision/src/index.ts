@@ -1,5 +1,5 @@
 /**
- * Creates folders, certificates and scripts of nodes, chains and the organisations of an alliance.
+ * Sets up and runs the organisation of a member, and creates the folders, certificates and scripts of nodes and chains.
  *
  * @example
  * ```ts
@@ -14,16 +14,19 @@
  * ```
  * @module
  */
-export { joinGroups } from './add-node/join-groups.ts'
-export { planNode, writeNode } from './add-node/plan-node.ts'
+export {
+  buildChain,
+  describeCertificate,
+  issueFiles,
+  joinGroups,
+  parseHostList,
+  planNode,
+  prepareChain,
+  renewCertificates,
+  startNodes,
+  writeChain,
+  writeNode,
+} from '@bcos-ts/chain-builder/internal'
 export { createOrganisation, followRequest } from './alliance/create/create-organisation.ts'
 export { runAgent } from './alliance/agent/run-agent.ts'
-export { buildChain } from './build-chain/build-chain.ts'
-export { describeCertificate } from './build-chain/describe-certificate.ts'
-export { parseHostList } from './build-chain/host-list.ts'
-export { issueFiles } from './build-chain/issue-files.ts'
-export { renewCertificates } from './build-chain/renew.ts'
-export { writeChain } from './build-chain/write-chain.ts'
-export { prepareChain } from './local-chain/local-chain.ts'
-export { startNodes } from './local-chain/node-process.ts'
 export { addFurtherNode } from './alliance/create/further-node.ts'

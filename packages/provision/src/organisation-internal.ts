@@ -4,7 +4,6 @@
  * @module
  */
 export * from './organisation.ts'
-export { isLoopback } from './add-node/neighbours.ts'
 export { closePorts, isEveryAddress } from './alliance/close-ports.ts'
 export { knownGroups, resolveGroup } from './alliance/known-groups.ts'
 export { organisationAt, organisationAtUrl } from './alliance/own-accounts.ts'

@@ -6,6 +6,7 @@ import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import type { NetworkPlan } from '@bcos-ts/alliance/internal/agent'
+import { extensionsSection } from '@bcos-ts/chain-builder/internal'
 import { silentLogger } from '@bcos-ts/common'
 import type { CryptoSuite } from '@bcos-ts/crypto'
 import { createNodeSuites } from '@bcos-ts/crypto/node'
@@ -18,7 +19,6 @@ import type { TestLog, TestOrganisation } from '../../alliance/test/organisation
 import { HttpServer } from '../../rpc/src/http.ts'
 import { plainHttp } from '../../sdk/test/plain-http.ts'
 import { FileNodeHost } from '../src/alliance/agent/file-node-host.ts'
-import { extensionsSection } from '../src/build-chain/extensions.ts'
 
 const suites = await createNodeSuites()
 export const suite: CryptoSuite = suites.standard

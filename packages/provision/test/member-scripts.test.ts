@@ -4,11 +4,11 @@ import { spawnSync } from 'node:child_process'
 import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
+import { startMemberScript } from '@bcos-ts/chain-builder/internal/scripts'
 import { until } from '@bcos-ts/common/internal/testing'
 import { expect, it, onTestFinished } from 'vitest'
 import { NodeRestart } from '../src/alliance/agent/node-restart.ts'
 import { startInBackground } from '../src/autostart/background.ts'
-import { startMemberScript } from '../src/build-chain/scripts.ts'
 
 function setUp(endOfStart = '') {
   const folder = mkdtempSync(join(tmpdir(), 'bcos-ts-scripts-'))

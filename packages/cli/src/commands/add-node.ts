@@ -1,15 +1,13 @@
 import { join } from 'node:path'
 import {
-  addFurtherNode,
-  addTwin,
   assertMayJoin,
-  type FurtherNodeRequest,
   joinGroups,
   planNode,
   startScript,
   suiteOfNode,
   writeNode,
-} from '@bcos-ts/provision/internal'
+} from '@bcos-ts/chain-builder/internal'
+import { addFurtherNode, addTwin, type FurtherNodeRequest } from '@bcos-ts/provision/internal'
 import { withSigner } from '@bcos-ts/provision/internal/extension'
 import { filesOf, isOrganisation } from '@bcos-ts/provision/internal/organisation'
 import { accountOfSigner, type SigningAccount } from '@bcos-ts/sdk'

@@ -408,7 +408,7 @@ function addAgent({ alliance, terminal, clock }: Parts): void {
     .action(async (settings: string) => {
       runInBackground()
       const { HEAP_GROWTH, YOUNG_ALONE } =
-        await import('@bcos-ts/provision/internal/process-options')
+        await import('@bcos-ts/chain-builder/internal/process-options')
       setFlagsFromString(`${HEAP_GROWTH} ${YOUNG_ALONE}`)
       const folder = dirname(dirname(resolve(settings)))
       const logger = printLogger(terminal, clock)

@@ -1,5 +1,4 @@
 import { join } from 'node:path'
-import type { StorageType } from '@bcos-ts/node/internal'
 import {
   buildChain,
   type ChainOptions,
@@ -13,7 +12,8 @@ import {
   parsePorts,
   readGivenAuthority,
   writeChain,
-} from '@bcos-ts/provision/internal'
+} from '@bcos-ts/chain-builder/internal'
+import type { StorageType } from '@bcos-ts/node/internal'
 import {
   existingPassword,
   parseCount,

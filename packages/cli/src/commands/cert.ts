@@ -1,13 +1,13 @@
 import { writeFile } from 'node:fs/promises'
 import { join, resolve } from 'node:path'
-import { certificatesOfFile } from '@bcos-ts/crypto/certificate'
 import {
   describeCertificate,
   describeChain,
   issueFiles,
   renewCertificates,
   writeChain,
-} from '@bcos-ts/provision/internal'
+} from '@bcos-ts/chain-builder/internal'
+import { certificatesOfFile } from '@bcos-ts/crypto/certificate'
 import {
   certificateFileOf,
   isOrganisation,

@@ -156,7 +156,7 @@ async function organisationKeysOf(
 function ownerKeysOf(folder: string | undefined, flags: Flags): ConsoleOptions['ownerKeys'] {
   const isHere = /^(?:127\.0\.0\.1|localhost|\[::1\]):/.test(endpointOf(flags))
   return async (suite) => {
-    const { OWNER_FILE, ownerFileOf } = await import('@bcos-ts/provision/internal')
+    const { OWNER_FILE, ownerFileOf } = await import('@bcos-ts/chain-builder/internal')
     if (folder !== undefined) return [ownerFileOf(join(folder, '../..')) ?? []].flat()
     const { devOwnerKeys } = await import('@bcos-ts/dev-chain/internal')
     return [...devOwnerKeys(suite), ...(isHere ? globSync([OWNER_FILE, `*/${OWNER_FILE}`]) : [])]

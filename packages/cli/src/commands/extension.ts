@@ -1,3 +1,4 @@
+import { assertFitsEthereum } from '@bcos-ts/chain-builder/internal'
 import { previewEthereum } from '@bcos-ts/chain-data/internal'
 import { executionOf } from '@bcos-ts/node/internal'
 import { groupToVoteIn, proposeToMembers, withOrganisation } from '@bcos-ts/provision/internal'
@@ -5,7 +6,6 @@ import {
   type AdoptOptions,
   adoptProtections,
   applyProposal,
-  assertFitsEthereum,
   proposeExtension,
   type ProposeOptions,
   signProposal,

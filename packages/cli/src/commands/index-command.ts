@@ -1,10 +1,10 @@
 import { basename } from 'node:path'
+import { isLoopback } from '@bcos-ts/chain-builder/internal/neighbours'
 import { assertStopped, executeAgain, indexOf } from '@bcos-ts/chain-data/internal'
 import { IndexDraft } from '@bcos-ts/indexer/internal'
 import { FollowedNode, serveIndex } from '@bcos-ts/indexer/server'
 import { executionOf, parseGroupConfig, reportsIn } from '@bcos-ts/node/internal'
 import type { ReportDatabase } from '@bcos-ts/protocol/internal/ports'
-import { isLoopback } from '@bcos-ts/provision/internal/organisation'
 import { Client, httpTransport } from '@bcos-ts/sdk'
 import {
   type AccessFiles,

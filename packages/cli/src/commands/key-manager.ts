@@ -1,7 +1,7 @@
 import { appendFileSync } from 'node:fs'
+import { isLoopback } from '@bcos-ts/chain-builder/internal/neighbours'
 import { startKeyManager, SuperKeys } from '@bcos-ts/chain-data/internal/key-manager'
 import { fromUtf8Document, systemRandom, textOfFile, toHex } from '@bcos-ts/common/internal'
-import { isLoopback } from '@bcos-ts/provision/internal/organisation'
 import { readBytes, type Terminal, UsageError, writeNew } from '@bcos-ts/shell/internal'
 import { stopSignal } from '../stop-signal.ts'
 import type { CommandContext } from './context.ts'

@@ -1,6 +1,12 @@
 import { dirname, resolve } from 'node:path'
 import { setFlagsFromString } from 'node:v8'
 import {
+  HEAP_GROWTH,
+  LESS_INLINING,
+  STAY_YOUNG,
+  YOUNG_ALONE,
+} from '@bcos-ts/chain-builder/internal/process-options'
+import {
   type RunningNode,
   startAsStandby,
   type StartedNode,
@@ -8,12 +14,6 @@ import {
   type StartOptions as NodeOptions,
   threadPlanOf,
 } from '@bcos-ts/node/internal'
-import {
-  HEAP_GROWTH,
-  LESS_INLINING,
-  STAY_YOUNG,
-  YOUNG_ALONE,
-} from '@bcos-ts/provision/internal/process-options'
 import { hasTwin, runTwin } from '@bcos-ts/provision/internal/twin'
 import { EXIT_FAILURE, EXIT_OK, reportError } from '@bcos-ts/shell/internal'
 import { keepRelease } from '../own-program.ts'

@@ -1,6 +1,7 @@
 import { accessSync, constants, existsSync, readdirSync } from 'node:fs'
 import { dirname, join, resolve } from 'node:path'
 import { setFlagsFromString } from 'node:v8'
+import { STAY_YOUNG, YOUNG_ALONE } from '@bcos-ts/chain-builder/internal/process-options'
 import { type Clock, isBcosError } from '@bcos-ts/common'
 import { readNodeFiles } from '@bcos-ts/node'
 import {
@@ -17,7 +18,6 @@ import {
   serviceInitOf,
   urlOfNode,
 } from '@bcos-ts/provision/internal/organisation'
-import { STAY_YOUNG, YOUNG_ALONE } from '@bcos-ts/provision/internal/process-options'
 import { isAddressRange } from '@bcos-ts/secure-link/internal'
 import {
   localTokenOf,

@@ -1,9 +1,3 @@
-/**
- * The demonstration of `npm start`.
- * @module
- */
-import { messageOf, systemClock, systemRandom } from '@bcos-ts/common/internal'
-import { examineNode } from '@bcos-ts/doctor'
 import {
   type LocalChain,
   type NodeProcess,
@@ -11,7 +5,13 @@ import {
   prepareChain,
   startNodes,
   until,
-} from '@bcos-ts/provision/internal'
+} from '@bcos-ts/chain-builder/internal'
+/**
+ * The demonstration of `npm start`.
+ * @module
+ */
+import { messageOf, systemClock, systemRandom } from '@bcos-ts/common/internal'
+import { examineNode } from '@bcos-ts/doctor'
 import { type Account, accountOf, Contract, Tables } from '@bcos-ts/sdk'
 import { compileText } from '@bcos-ts/solidity'
 import { startWebConsole, type WebConsole } from '@bcos-ts/web/internal'

@@ -7,12 +7,11 @@ import { once } from 'node:events'
 import { existsSync, mkdirSync, readdirSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { type AllianceView, invitePartners } from '@bcos-ts/alliance/internal'
+import { freePorts, isFree } from '@bcos-ts/chain-builder/internal'
 import { messageOf, sleep, systemClock, systemTimers } from '@bcos-ts/common/internal'
 import { moveFile } from '@bcos-ts/common/internal/files'
 import {
   createOrganisation,
-  freePorts,
-  isFree,
   type OrganisationRequest,
   startOrganisation,
 } from '@bcos-ts/provision/internal'

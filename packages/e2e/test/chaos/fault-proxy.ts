@@ -3,7 +3,7 @@ import { readFileSync, writeFileSync } from 'node:fs'
 import { connect, createServer, type Server, type Socket } from 'node:net'
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
-import type { LocalChain } from '@bcos-ts/provision/internal'
+import type { LocalChain } from '@bcos-ts/chain-builder/internal'
 import { type LinkFaults, NARROW } from './link-faults.ts'
 import type { Flow } from './plan.ts'
 

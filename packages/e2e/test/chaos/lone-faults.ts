@@ -1,8 +1,8 @@
 /** Faults that overlap with no other, because the group must make blocks while they last. */
 import { randomBytes } from 'node:crypto'
 import { setTimeout as sleep } from 'node:timers/promises'
+import { until } from '@bcos-ts/chain-builder/internal'
 import { standardSuite } from '@bcos-ts/crypto'
-import { until } from '@bcos-ts/provision/internal'
 import { generateAccount } from '@bcos-ts/sdk'
 import type { HeightMonitor } from './height-monitor.ts'
 import type { Load } from './load.ts'

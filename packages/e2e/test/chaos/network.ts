@@ -2,13 +2,13 @@
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import type { ConsensusType } from '@bcos-ts/protocol/internal'
 import {
   type LocalChain,
   parseHostList,
   prepareChain,
   startNodes,
-} from '@bcos-ts/provision/internal'
+} from '@bcos-ts/chain-builder/internal'
+import type { ConsensusType } from '@bcos-ts/protocol/internal'
 import { COMMAND, testPorts } from '../chain-kit.ts'
 import type { AbusiveClients } from './abusive-clients.ts'
 import { fillDisk, flipBit, freeDisk, mountDisk } from './disks.ts'

@@ -1,8 +1,8 @@
 /** A network, an application, and one phase of faults after another; each must be followed by progress. */
 import { setTimeout as sleep } from 'node:timers/promises'
+import { allConnected, startNodes, until } from '@bcos-ts/chain-builder/internal'
 import { messageOf } from '@bcos-ts/common/internal'
 import { standardSuite } from '@bcos-ts/crypto'
-import { allConnected, startNodes, until } from '@bcos-ts/provision/internal'
 import { generateAccount } from '@bcos-ts/sdk'
 import { AbusiveClients } from './abusive-clients.ts'
 import { HeightMonitor } from './height-monitor.ts'

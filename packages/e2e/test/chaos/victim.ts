@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync, renameSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
+import type { NodeProcess } from '@bcos-ts/chain-builder/internal'
 import { messageOf } from '@bcos-ts/common/internal'
-import type { NodeProcess } from '@bcos-ts/provision/internal'
 import { Client, httpTransport } from '@bcos-ts/sdk'
 
 const KILOBYTES = 1024

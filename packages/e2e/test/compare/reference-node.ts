@@ -4,14 +4,14 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
-import { systemClock, to0x } from '@bcos-ts/common'
-import type { Transaction } from '@bcos-ts/protocol'
 import {
   type ChainOptions,
   type NodeProcess,
   prepareChain,
   startNodes,
-} from '@bcos-ts/provision/internal'
+} from '@bcos-ts/chain-builder/internal'
+import { systemClock, to0x } from '@bcos-ts/common'
+import type { Transaction } from '@bcos-ts/protocol'
 import { COMMAND, testPorts } from '../chain-kit.ts'
 
 /** Every block has so many transactions: the node makes it as soon as they are there, and not before. */

@@ -9,14 +9,14 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { type BenchChain, runningChain } from '@bcos-ts/bench/internal'
-import { systemClock } from '@bcos-ts/common'
 import {
   buildChain,
   endProcess,
   parseHostList,
   until,
   writeChain,
-} from '@bcos-ts/provision/internal'
+} from '@bcos-ts/chain-builder/internal'
+import { systemClock } from '@bcos-ts/common'
 import { nodeEnvironment } from '@bcos-ts/provision/process-options'
 import { useOf } from '../../../bench/src/processes.ts'
 import { ask } from '../others/load.ts'

@@ -2,7 +2,7 @@
 import { randomBytes } from 'node:crypto'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { bench, type LoadPlan, type Workload, WORKLOADS } from '@bcos-ts/bench/internal'
-import { until } from '@bcos-ts/provision/internal'
+import { until } from '@bcos-ts/chain-builder/internal'
 import { ask, LOAD } from '../others/load.ts'
 import type { DistantChain, Links, Traffic } from './distant-chain.ts'
 

@@ -2,8 +2,6 @@
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import type { CryptoSuite } from '@bcos-ts/crypto'
-import type { ConsensusType } from '@bcos-ts/protocol/internal'
 import {
   type LocalChain,
   parseHostList,
@@ -11,7 +9,9 @@ import {
   prepareChain,
   startNodes,
   until,
-} from '@bcos-ts/provision/internal'
+} from '@bcos-ts/chain-builder/internal'
+import type { CryptoSuite } from '@bcos-ts/crypto'
+import type { ConsensusType } from '@bcos-ts/protocol/internal'
 import type { Client } from '@bcos-ts/sdk'
 import { COMMAND, testPorts } from '../chain-kit.ts'
 import { connectByProxies, type FaultProxy } from '../chaos/fault-proxy.ts'

@@ -1,6 +1,6 @@
 import { randomBytes } from 'node:crypto'
+import { until } from '@bcos-ts/chain-builder/internal'
 import type { ConsensusType } from '@bcos-ts/protocol/internal'
-import { until } from '@bcos-ts/provision/internal'
 /** What nodes of two implementations go through together. Each story throws where it goes otherwise. */
 import { Client, Consensus, generateAccount, httpTransport } from '@bcos-ts/sdk'
 import type { LinkFaults } from '../chaos/link-faults.ts'

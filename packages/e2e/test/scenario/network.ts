@@ -1,10 +1,10 @@
 /** Four node processes on one machine that make blocks as fast as they can. */
 import { appendFileSync, readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
+import type { NodeProcess } from '@bcos-ts/chain-builder/internal'
 import { to0x } from '@bcos-ts/common'
 import { until } from '@bcos-ts/common/internal/testing'
 import { standardSuite } from '@bcos-ts/crypto'
-import type { NodeProcess } from '@bcos-ts/provision/internal'
 import { generateAccount } from '@bcos-ts/sdk'
 import { type ChannelTransport, channelTransport } from '@bcos-ts/sdk/channel'
 import { expect } from 'vitest'

@@ -1,9 +1,9 @@
 import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import type { Approvals, Protection, TrusteeChoice } from '@bcos-ts/alliance/internal'
+import type { Ports } from '@bcos-ts/chain-builder/internal'
 import { messageOf, textOfSettings } from '@bcos-ts/common/internal'
 import { memberPath, UnreadableFileError } from '@bcos-ts/shell/internal/client'
-import type { Ports } from '../build-chain/host-list.ts'
 
 /** Ports of an organisation. */
 export interface AlliancePorts extends Ports {

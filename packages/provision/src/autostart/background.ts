@@ -2,10 +2,10 @@ import { spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { existsSync, readdirSync } from 'node:fs'
 import { join } from 'node:path'
+import { EXIT_STILL_STARTING } from '@bcos-ts/chain-builder/internal/scripts'
 import { messageOf } from '@bcos-ts/common/internal'
 import { EXIT_FAILURE, EXIT_OK } from '@bcos-ts/shell/internal'
 import { isLocked, unlockMember } from '@bcos-ts/shell/internal/secrets'
-import { EXIT_STILL_STARTING } from '../process-scripts.ts'
 
 /** Starts all processes of a member, and leaves them running. Resolves with the exit status of `start_all.sh`. */
 export async function startInBackground(

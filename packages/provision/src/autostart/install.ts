@@ -4,10 +4,9 @@
  */
 import { existsSync, readFileSync, realpathSync, statSync } from 'node:fs'
 import { dirname, join } from 'node:path'
+import { LAUNCHER, quote, withForgottenCrash } from '@bcos-ts/chain-builder/internal/scripts'
 import { makeFolder, removeFile, replaceFile } from '@bcos-ts/common/internal/files'
 import { ProbeFailedError, systemReasonOf, UnwritableFileError } from '@bcos-ts/shell/internal'
-import { LAUNCHER, quote } from '../build-chain/scripts.ts'
-import { withForgottenCrash } from '../process-scripts.ts'
 import { type Machine, unitFolderOf, userOf } from './machine.ts'
 import { managedConsoleOf } from './managed-console.ts'
 import { unitNameOf, type UnitScope, unitText, watchCommand } from './unit.ts'

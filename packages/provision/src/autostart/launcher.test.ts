@@ -2,8 +2,8 @@ import { spawnSync } from 'node:child_process'
 import { mkdirSync, mkdtempSync, renameSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
+import { launcherScript } from '@bcos-ts/chain-builder/internal/scripts'
 import { expect, it, onTestFinished } from 'vitest'
-import { launcherScript } from '../build-chain/scripts.ts'
 import { launchedProgram, updateLauncher } from './launcher.ts'
 
 /** A shell stands for Node.js, and each release prints its name. */

@@ -5,8 +5,8 @@
  */
 import { existsSync, readFileSync, statSync } from 'node:fs'
 import { join } from 'node:path'
+import { LAUNCHER, launcherCall } from '@bcos-ts/chain-builder/internal/scripts'
 import { replaceFile } from '@bcos-ts/common/internal/files'
-import { LAUNCHER, launcherCall } from '../build-chain/scripts.ts'
 
 const PATH = String.raw`'/(?:[^']|'\\'')*'`
 /**

@@ -5,11 +5,11 @@
  */
 import { existsSync, readFileSync, statSync } from 'node:fs'
 import { join } from 'node:path'
+import { startProcessScript, stopProcessScript } from '@bcos-ts/chain-builder/internal/scripts'
 import { makeFolder, replaceFile } from '@bcos-ts/common/internal/files'
 import { memberPath, UsageError, writeMemberFile } from '@bcos-ts/shell/internal'
 import { runScript } from '../alliance/keys/next-node.ts'
 import { readJson } from '../alliance/settings.ts'
-import { startProcessScript, stopProcessScript } from '../process-scripts.ts'
 
 /** The content of the settings file of a process that is switched off. Its start script then does nothing. */
 const NONE = '{}\n'

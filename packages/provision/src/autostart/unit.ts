@@ -4,8 +4,8 @@
  */
 import { createHash } from 'node:crypto'
 import { join } from 'node:path'
+import { LAUNCHER } from '@bcos-ts/chain-builder/internal/scripts'
 import { UsageError } from '@bcos-ts/shell/internal'
-import { LAUNCHER } from '../build-chain/scripts.ts'
 
 /** Who runs a unit: the service manager of the system, or that of one user. */
 export type UnitScope = 'system' | 'user'

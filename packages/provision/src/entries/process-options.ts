@@ -3,4 +3,4 @@
  * two cores. docs/explanation/performance.md contains the results.
  * @module
  */
-export { nodeEnvironment } from '../process-options.ts'
+export { nodeEnvironment } from '@bcos-ts/chain-builder/internal/process-options'

@@ -4,6 +4,7 @@
  */
 import { existsSync, globSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
+import { newOwner, OWNER_FILE } from '@bcos-ts/chain-builder/internal'
 import { bareHex, systemRandom, toHex } from '@bcos-ts/common/internal'
 import { openPrivateKey } from '@bcos-ts/crypto/internal/pkcs11'
 import { type NodeFolder, openNodeFolder } from '@bcos-ts/node/internal'
@@ -20,7 +21,6 @@ import {
   UsageError,
   writeNew,
 } from '@bcos-ts/shell/internal'
-import { newOwner, OWNER_FILE } from '../build-chain/owner.ts'
 import { urlOfNode } from '../url-of-node.ts'
 import { readExtensions } from './group-extensions.ts'
 import { openTablesOf } from './open-tables.ts'

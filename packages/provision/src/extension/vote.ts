@@ -4,6 +4,7 @@
  */
 import { existsSync } from 'node:fs'
 import { dirname, join, resolve } from 'node:path'
+import { ownerFileOf } from '@bcos-ts/chain-builder/internal'
 import { bareHex, concatBytes, fromHex, toHex } from '@bcos-ts/common/internal'
 import { type CryptoSuite, type Signer, signWith } from '@bcos-ts/crypto/internal'
 import { curveOf, type EcKeyPair } from '@bcos-ts/crypto/internal/key-file'
@@ -37,7 +38,6 @@ import {
   UsageError,
   writeJson,
 } from '@bcos-ts/shell/internal'
-import { ownerFileOf } from '../build-chain/owner.ts'
 import { urlOfNode } from '../url-of-node.ts'
 import { assertOwnChainId, chainIdsOf, recordSigned, runningChainIds } from './chain-ids.ts'
 import { proposalJson, readProposal, type SignedProposal } from './proposal-file.ts'

@@ -4,12 +4,12 @@
  */
 import { cpSync, existsSync, readFileSync, rmSync, statSync } from 'node:fs'
 import { isAbsolute, relative, resolve, sep } from 'node:path'
+import { startScript } from '@bcos-ts/chain-builder/internal'
 import { editTextFile, systemRandom, toHex } from '@bcos-ts/common'
 import { replaceFile } from '@bcos-ts/common/internal/files'
 import { readNodeFolder } from '@bcos-ts/node/internal'
 import { withKeys } from '@bcos-ts/protocol/internal/ini'
 import { MEMBER_FOLDER, memberPath, UsageError, writeNew } from '@bcos-ts/shell/internal'
-import { startScript } from '../add-node/join-groups.ts'
 import {
   hasTwin,
   saveTwinAddress,

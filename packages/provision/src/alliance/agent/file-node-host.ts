@@ -9,6 +9,7 @@ import type {
   RoleStep,
   StatementLog,
 } from '@bcos-ts/alliance/internal/agent'
+import { extensionsSection, settingsOfAllianceGroup } from '@bcos-ts/chain-builder/internal'
 import { isBcosError, systemClock } from '@bcos-ts/common'
 import { textOfSettings } from '@bcos-ts/common/internal'
 import { replaceFile } from '@bcos-ts/common/internal/files'
@@ -22,7 +23,6 @@ import { extensionsOf } from '@bcos-ts/protocol/internal/groups'
 import { backUpNewKey } from '@bcos-ts/recovery'
 import { type Client, Consensus, NativeAddress } from '@bcos-ts/sdk'
 import { fullPage, SystemContractError } from '@bcos-ts/sdk/internal'
-import { extensionsSection, settingsOfAllianceGroup } from '../../build-chain/extensions.ts'
 import { type ChainIdUse, runningChainIds } from '../../extension/chain-ids.ts'
 import { pastFileOf } from '../group-past.ts'
 import { prepareNodeKeys, usePreparedKeys } from '../keys/next-node.ts'

@@ -5,6 +5,11 @@
  */
 import { type ChildProcess, spawn } from 'node:child_process'
 import {
+  HEAP_GROWTH,
+  nodeEnvironment,
+  YOUNG_ALONE,
+} from '@bcos-ts/chain-builder/internal/process-options'
+import {
   Backoff,
   type ChannelMessage,
   type Clock,
@@ -15,7 +20,6 @@ import {
   systemTimers,
   WorkerChannel,
 } from '@bcos-ts/common/internal'
-import { HEAP_GROWTH, nodeEnvironment, YOUNG_ALONE } from '../../process-options.ts'
 import { removeServiceStatus, writeServiceStatus } from '../agent-status.ts'
 import { keyBackupOf } from '../keys/key-backup.ts'
 

@@ -7,7 +7,7 @@ import {
   type BackgroundProcess,
   startProcessScript,
   stopProcessScript,
-} from '../../process-scripts.ts'
+} from '@bcos-ts/chain-builder/internal/scripts'
 
 const AGENT: BackgroundProcess = { name: 'agent', pidFile: 'agent.pid', file: 'settings.json' }
 

@@ -1,5 +1,5 @@
+import { isFree } from '@bcos-ts/chain-builder/internal'
 import { UsageError } from '@bcos-ts/shell/internal'
-import { isFree } from '../../free-port.ts'
 import type { AlliancePorts } from '../settings.ts'
 
 export const USUAL_PORTS: AlliancePorts = {

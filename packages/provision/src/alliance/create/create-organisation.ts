@@ -21,11 +21,11 @@ import {
   typedName,
 } from '@bcos-ts/alliance/internal'
 import { checkInvitation, readTrusteeOffer } from '@bcos-ts/alliance/internal/agent'
+import { startScript } from '@bcos-ts/chain-builder/internal'
+import type { PlannedFile } from '@bcos-ts/chain-builder/internal/scripts'
 import { type Clock, isBcosError, systemTimers } from '@bcos-ts/common'
 import type { BackupRequest } from '@bcos-ts/recovery/internal'
 import { MEMBER_FOLDER, OutputExistsError, UsageError } from '@bcos-ts/shell/internal'
-import { startScript } from '../../add-node/join-groups.ts'
-import type { PlannedFile } from '../../build-chain/planned-file.ts'
 import { closePorts } from '../close-ports.ts'
 import { writeMember } from '../encrypt/write-member.ts'
 import { followAgent } from '../follow-agent.ts'

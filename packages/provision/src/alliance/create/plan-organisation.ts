@@ -1,3 +1,17 @@
+import {
+  buildChainWithoutOwner,
+  type ChainPlan,
+  extensionsSection,
+  settingsOfAllianceGroup,
+} from '@bcos-ts/chain-builder/internal'
+import {
+  dataFile,
+  type PlannedFile,
+  programFile,
+  secretFile,
+  startMemberScript,
+  within,
+} from '@bcos-ts/chain-builder/internal/scripts'
 /**
  * Plans the folder of an organisation: its authority, one node, files for SDKs, and the agent.
  * @module
@@ -14,16 +28,6 @@ import { type Curve, type EcKeyPair, generateNodeKey } from '@bcos-ts/crypto/key
 import { withCppGuard } from '@bcos-ts/node/internal'
 import { extensionsOf, extensionsOfNewGroup } from '@bcos-ts/protocol/internal/groups'
 import { MEMBER_FOLDER } from '@bcos-ts/shell/internal'
-import { buildChainWithoutOwner, type ChainPlan } from '../../build-chain/build-chain.ts'
-import { extensionsSection, settingsOfAllianceGroup } from '../../build-chain/extensions.ts'
-import {
-  dataFile,
-  type PlannedFile,
-  programFile,
-  secretFile,
-  within,
-} from '../../build-chain/planned-file.ts'
-import { startMemberScript } from '../../build-chain/scripts.ts'
 import { withTunnels } from '../agent/network-files.ts'
 import { keyTextOf, type TokenKeys } from '../keys/token-keys.ts'
 import { newViewingKeyFile } from '../keys/viewing-key.ts'

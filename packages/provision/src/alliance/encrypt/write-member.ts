@@ -4,14 +4,14 @@
  */
 import { rmSync } from 'node:fs'
 import { dirname, join } from 'node:path'
+import { writeChain } from '@bcos-ts/chain-builder/internal'
+import type { PlannedFile } from '@bcos-ts/chain-builder/internal/scripts'
 import { systemRandom } from '@bcos-ts/common'
 import { makeFolder } from '@bcos-ts/common/internal/files'
 import { guomiSuite, standardSuite } from '@bcos-ts/crypto'
 import { enableEncryption, writeSecurity } from '@bcos-ts/node/internal'
 import { memberPath, writeNew } from '@bcos-ts/shell/internal'
 import { isPlainSecret, unlockWith } from '@bcos-ts/shell/internal/secrets'
-import type { PlannedFile } from '../../build-chain/planned-file.ts'
-import { writeChain } from '../../build-chain/write-chain.ts'
 
 /** With a key manager, the folder gets a data key of its own. After an error, such as `NODE_KEY_MANAGER`, it does not exist. */
 export async function writeMember(

@@ -4,13 +4,12 @@
  */
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { certify, readAgency } from '@bcos-ts/chain-builder/internal'
 import { systemRandom } from '@bcos-ts/common'
 import { replaceFile } from '@bcos-ts/common/internal/files'
 import { certificatesFromPem, certificatesToPem, type LeafRole } from '@bcos-ts/crypto/certificate'
 import { generateRsaKey } from '@bcos-ts/crypto/internal/node'
 import { openPrivateKey } from '@bcos-ts/crypto/pkcs11'
-import { certify } from '../../build-chain/pki.ts'
-import { readAgency } from '../../build-chain/read-authorities.ts'
 import { filesOf } from '../settings.ts'
 import { openCredentials } from './node-credentials.ts'
 

@@ -3,11 +3,11 @@
  * @module
  */
 import { existsSync } from 'node:fs'
+import { type PlannedFile, secretFile } from '@bcos-ts/chain-builder/internal/scripts'
 import { toHex } from '@bcos-ts/common'
 import { generateAccountKey, privateKeyFromPem, privateKeyToPem } from '@bcos-ts/crypto/key-file'
 import { MEMBER_FOLDER, memberPath } from '@bcos-ts/shell/internal'
 import { readSecretText } from '@bcos-ts/shell/internal/secrets'
-import { type PlannedFile, secretFile } from '../../build-chain/planned-file.ts'
 
 /** Plans the file of a new viewing key. Viewing keys are on secp256k1 even with national cryptography. */
 export function newViewingKeyFile(): PlannedFile {

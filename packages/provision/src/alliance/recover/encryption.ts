@@ -5,6 +5,12 @@
 import { existsSync, readFileSync } from 'node:fs'
 import { basename, join, resolve } from 'node:path'
 import { endpointOf } from '@bcos-ts/alliance/internal'
+import { isLoopback } from '@bcos-ts/chain-builder/internal/neighbours'
+import {
+  quote,
+  startProcessScript,
+  stopProcessScript,
+} from '@bcos-ts/chain-builder/internal/scripts'
 import { requestCipher, requestDataKey } from '@bcos-ts/chain-data/internal'
 import { equalBytes, fromUtf8, isBcosError, systemRandom, toHex } from '@bcos-ts/common/internal'
 import { makeFolder, replaceFile } from '@bcos-ts/common/internal/files'
@@ -13,9 +19,6 @@ import { withKeys } from '@bcos-ts/protocol/internal/ini'
 import { dataKeyIn, newestTextIn, type OpenBackup } from '@bcos-ts/recovery/internal'
 import { MEMBER_FOLDER, parseEndpointText, UsageError } from '@bcos-ts/shell/internal'
 import { isSealed } from '@bcos-ts/shell/internal/secrets'
-import { isLoopback } from '../../add-node/neighbours.ts'
-import { quote } from '../../build-chain/scripts.ts'
-import { startProcessScript, stopProcessScript } from '../../process-scripts.ts'
 import { runScript } from '../keys/next-node.ts'
 import { rootFileOf } from '../keys/root-key.ts'
 import { filesOf } from '../settings.ts'

@@ -1,3 +1,4 @@
+import { launcherScript } from '@bcos-ts/chain-builder/internal/scripts'
 /**
  * Adapts the restored files of an organisation to the machine that has them now.
  * @module
@@ -5,7 +6,6 @@
 import { editFile } from '@bcos-ts/common/internal/files'
 import { parseIni, withKeys } from '@bcos-ts/protocol/internal/ini'
 import { writeMemberFile } from '@bcos-ts/shell/internal'
-import { launcherScript } from '../../build-chain/scripts.ts'
 import { placeOnThisMachine } from '../create/create-organisation.ts'
 import { localAddresses } from '../own-address.ts'
 import { type AllianceSettings, filesOf, readSettings } from '../settings.ts'

@@ -4,6 +4,7 @@
  */
 import { existsSync, readFileSync } from 'node:fs'
 import { type AllianceView, stopText } from '@bcos-ts/alliance/internal'
+import { readCertificates } from '@bcos-ts/chain-builder/internal'
 import {
   type Clock,
   equalBytes,
@@ -19,7 +20,6 @@ import { quorumOf } from '@bcos-ts/protocol/internal/quorum'
 import { Client } from '@bcos-ts/sdk'
 import { localTokenOf, nodeTransport, UsageError } from '@bcos-ts/shell/internal'
 import { sealSecret, unlockMember } from '@bcos-ts/shell/internal/secrets'
-import { readCertificates } from '../../build-chain/given-authority.ts'
 import { hasTwin } from '../agent/twin-files.ts'
 import { connectAgent } from '../connect-agent.ts'
 import { type OrganisationParts, startOrganisation } from '../create/create-organisation.ts'

@@ -13,7 +13,7 @@ import { gunzipSync } from 'node:zlib'
 import { fromUtf8 } from '@bcos-ts/common/internal'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
 import type { ChainPlan } from '../src/build-chain/build-chain.ts'
-import { parseHostList, writeChain } from '../src/index.ts'
+import { parseHostList, writeChain } from '../src/internal.ts'
 import { planChain, textOf } from './support.ts'
 
 let folder: string

@@ -10,7 +10,13 @@ import { encryptNode, groupRegistryOf, readNodeFiles, unlockFiles } from '@bcos-
 import { withKeys } from '@bcos-ts/protocol/internal/ini'
 import { afterEach, beforeEach, describe, expect, it, onTestFinished } from 'vitest'
 import type { ChainOptions } from '../src/build-chain/options.ts'
-import { parseHostList, planNode, renewCertificates, writeChain, writeNode } from '../src/index.ts'
+import {
+  parseHostList,
+  planNode,
+  renewCertificates,
+  writeChain,
+  writeNode,
+} from '../src/internal.ts'
 import { planChain } from './support.ts'
 
 const NODE0 = '127.0.0.1/node0'

@@ -7,7 +7,7 @@ import { parseGenesisFile, parseIni } from '@bcos-ts/protocol/internal/ini'
 import { describe, expect, it } from 'vitest'
 import type { ChainPlan } from '../src/build-chain/build-chain.ts'
 import { parseHostFile } from '../src/build-chain/host-list.ts'
-import { parseHostList } from '../src/index.ts'
+import { parseHostList } from '../src/internal.ts'
 import reference from '../vectors/configuration.json' with { type: 'json' }
 import tree from '../vectors/tree.json' with { type: 'json' }
 import { countingRandom, planChain, textOf } from './support.ts'

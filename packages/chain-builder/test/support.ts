@@ -2,7 +2,7 @@ import { fromUtf8, systemClock } from '@bcos-ts/common/internal'
 import { generateRsaKey, type RsaKey } from '@bcos-ts/crypto/internal/node'
 import type { ChainPlan } from '../src/build-chain/build-chain.ts'
 import type { ChainOptions } from '../src/build-chain/options.ts'
-import { buildChain, parseHostList } from '../src/index.ts'
+import { buildChain, parseHostList } from '../src/internal.ts'
 
 let rsaKey: Promise<RsaKey> | undefined
 
