@@ -893,6 +893,9 @@ importers:
         specifier: 'catalog:'
         version: 8.0.0
     devDependencies:
+      '@bcos-ts/testing':
+        specifier: workspace:^
+        version: link:../testing
       '@types/node':
         specifier: 'catalog:'
         version: 26.6.12
@@ -1096,6 +1099,9 @@ importers:
         specifier: workspace:^
         version: link:../storage-crud
     devDependencies:
+      '@bcos-ts/telemetry':
+        specifier: workspace:^
+        version: link:../telemetry
       '@types/node':
         specifier: 'catalog:'
         version: 26.6.12
@@ -1365,6 +1371,93 @@ importers:
         specifier: 'catalog:'
         version: 5.1.2(@opentelemetry/api@1.10.0)(@types/node@26.6.12)(vite@8.4.6(@types/node@26.6.12)(esbuild@0.28.2)(jiti@2.7.0)(tsx@4.23.18)(yaml@2.9.1))
 
+  packages/fixtures:
+    devDependencies:
+      '@bcos-ts/alliance':
+        specifier: workspace:^
+        version: link:../alliance
+      '@bcos-ts/chain-builder':
+        specifier: workspace:^
+        version: link:../chain-builder
+      '@bcos-ts/cli':
+        specifier: workspace:^
+        version: link:../cli
+      '@bcos-ts/common':
+        specifier: workspace:^
+        version: link:../common
+      '@bcos-ts/consensus':
+        specifier: workspace:^
+        version: link:../consensus
+      '@bcos-ts/crypto':
+        specifier: workspace:^
+        version: link:../crypto
+      '@bcos-ts/evm-adapter':
+        specifier: workspace:^
+        version: link:../evm-adapter
+      '@bcos-ts/indexer':
+        specifier: workspace:^
+        version: link:../indexer
+      '@bcos-ts/ledger':
+        specifier: workspace:^
+        version: link:../ledger
+      '@bcos-ts/precompiled':
+        specifier: workspace:^
+        version: link:../precompiled
+      '@bcos-ts/relay':
+        specifier: workspace:^
+        version: link:../relay
+      '@bcos-ts/sdk':
+        specifier: workspace:^
+        version: link:../sdk
+      '@bcos-ts/service':
+        specifier: workspace:^
+        version: link:../service
+      '@bcos-ts/solidity':
+        specifier: workspace:^
+        version: link:../solidity
+      '@bcos-ts/storage-crud':
+        specifier: workspace:^
+        version: link:../storage-crud
+      '@bcos-ts/storage-sql':
+        specifier: workspace:^
+        version: link:../storage-sql
+      '@bcos-ts/web':
+        specifier: workspace:^
+        version: link:../web
+      '@harperfast/rocksdb-js':
+        specifier: 'catalog:'
+        version: 2.18.0
+      '@types/node':
+        specifier: 'catalog:'
+        version: 26.6.12
+      '@types/oidc-provider':
+        specifier: 'catalog:'
+        version: 9.16.1
+      ajv:
+        specifier: 'catalog:'
+        version: 8.21.0
+      axe-core:
+        specifier: 'catalog:'
+        version: 4.14.1
+      fast-check:
+        specifier: 'catalog:'
+        version: 5.0.1
+      mongodb:
+        specifier: 'catalog:'
+        version: 8.0.0
+      oidc-provider:
+        specifier: 'catalog:'
+        version: 9.16.4
+      playwright-core:
+        specifier: 'catalog:'
+        version: 1.66.1
+      solc:
+        specifier: 'catalog:'
+        version: 0.6.10
+      solc-latest:
+        specifier: 'catalog:'
+        version: solc@0.8.39(debug@4.4.3)
+
   packages/indexer:
     dependencies:
       '@bcos-ts/common':
@@ -1396,15 +1489,12 @@ importers:
         specifier: workspace:^
         version: link:../protocol
     devDependencies:
+      '@bcos-ts/consensus':
+        specifier: workspace:^
+        version: link:../consensus
       '@bcos-ts/crypto':
         specifier: workspace:^
         version: link:../crypto
-      '@bcos-ts/evm-adapter':
-        specifier: workspace:^
-        version: link:../evm-adapter
-      '@bcos-ts/executor':
-        specifier: workspace:^
-        version: link:../executor
       '@bcos-ts/storage-crud':
         specifier: workspace:^
         version: link:../storage-crud
@@ -1543,9 +1633,6 @@ importers:
       fast-check:
         specifier: 'catalog:'
         version: 5.0.1
-      solc:
-        specifier: 'catalog:'
-        version: 0.6.10
       viem:
         specifier: 'catalog:'
         version: 2.58.15(typescript@6.0.3)(zod@4.6.7)
@@ -1667,6 +1754,9 @@ importers:
         specifier: workspace:^
         version: link:../shell
     devDependencies:
+      '@bcos-ts/rpc':
+        specifier: workspace:^
+        version: link:../rpc
       '@bcos-ts/solidity':
         specifier: workspace:^
         version: link:../solidity
@@ -1719,6 +1809,12 @@ importers:
       '@bcos-ts/chain-builder':
         specifier: workspace:^
         version: link:../chain-builder
+      '@bcos-ts/indexer':
+        specifier: workspace:^
+        version: link:../indexer
+      '@bcos-ts/web':
+        specifier: workspace:^
+        version: link:../web
       '@types/node':
         specifier: 'catalog:'
         version: 26.6.12
@@ -1799,9 +1895,6 @@ importers:
       '@types/ws':
         specifier: 'catalog:'
         version: 8.18.2
-      ajv:
-        specifier: 'catalog:'
-        version: 8.21.0
       ethers:
         specifier: 'catalog:'
         version: 6.18.0
@@ -2017,6 +2110,9 @@ importers:
         specifier: workspace:^
         version: link:../testing
     devDependencies:
+      '@bcos-ts/alliance':
+        specifier: workspace:^
+        version: link:../alliance
       '@bcos-ts/crypto':
         specifier: workspace:^
         version: link:../crypto
@@ -2026,9 +2122,21 @@ importers:
       '@bcos-ts/node':
         specifier: workspace:^
         version: link:../node
+      '@bcos-ts/recovery':
+        specifier: workspace:^
+        version: link:../recovery
+      '@bcos-ts/relay':
+        specifier: workspace:^
+        version: link:../relay
       '@bcos-ts/rpc':
         specifier: workspace:^
         version: link:../rpc
+      '@bcos-ts/sdk':
+        specifier: workspace:^
+        version: link:../sdk
+      '@bcos-ts/service':
+        specifier: workspace:^
+        version: link:../service
       '@types/node':
         specifier: 'catalog:'
         version: 26.6.12
@@ -2265,6 +2373,12 @@ importers:
         specifier: 'catalog:'
         version: 6.9.1
     devDependencies:
+      '@bcos-ts/chain-data':
+        specifier: workspace:^
+        version: link:../chain-data
+      '@bcos-ts/doctor':
+        specifier: workspace:^
+        version: link:../doctor
       '@bcos-ts/node':
         specifier: workspace:^
         version: link:../node
@@ -2274,6 +2388,9 @@ importers:
       '@bcos-ts/storage-crud':
         specifier: workspace:^
         version: link:../storage-crud
+      '@bcos-ts/testing':
+        specifier: workspace:^
+        version: link:../testing
       '@codemirror/commands':
         specifier: 'catalog:'
         version: 6.11.2
@@ -2295,15 +2412,6 @@ importers:
       '@types/node':
         specifier: 'catalog:'
         version: 26.6.12
-      '@types/oidc-provider':
-        specifier: 'catalog:'
-        version: 9.16.1
-      axe-core:
-        specifier: 'catalog:'
-        version: 4.14.1
-      oidc-provider:
-        specifier: 'catalog:'
-        version: 9.16.4
       playwright-core:
         specifier: 'catalog:'
         version: 1.66.1
@@ -5655,8 +5763,7 @@ snapshots:
       '@shikijs/types': 3.23.0
       '@shikijs/vscode-textmate': 10.1.0
 
-  '@harperfast/extended-iterable@1.0.7':
-    optional: true
+  '@harperfast/extended-iterable@1.0.7': {}
 
   '@harperfast/rocksdb-js-darwin-arm64@2.18.0':
     optional: true
@@ -5696,7 +5803,6 @@ snapshots:
       '@harperfast/rocksdb-js-linux-x64-musl': 2.18.0
       '@harperfast/rocksdb-js-win32-arm64': 2.18.0
       '@harperfast/rocksdb-js-win32-x64': 2.18.0
-    optional: true
 
   '@jridgewell/resolve-uri@3.1.3': {}
 
@@ -7095,7 +7201,6 @@ snapshots:
   msgpackr@2.1.4:
     optionalDependencies:
       msgpackr-extract: 3.0.7
-    optional: true
 
   mysql2@3.27.0(@types/node@26.6.12):
     dependencies:
@@ -7154,8 +7259,7 @@ snapshots:
       jose: 6.3.1
       oauth4webapi: 3.8.9
 
-  ordered-binary@1.6.3:
-    optional: true
+  ordered-binary@1.6.3: {}
 
   os-tmpdir@1.0.2: {}
 

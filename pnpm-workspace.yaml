@@ -99,9 +99,11 @@ catalog:
   ws: 8.23.4
   zod: 4.6.7
 
-# Commands and modules that the scripts of the root use, although the root depends on nothing.
+# Commands and modules that scripts and tests use, although the root depends on nothing.
 publicHoistPattern:
   - '@arethetypeswrong/core'
+  # Tests import the fixtures, and packages above their own. As dependencies, those would close a circle.
+  - '@bcos-ts/*'
   - '@changesets/cli'
   - '@types/node'
   - '@typescript/native'

@@ -20,8 +20,8 @@ const tiers = run?.split(',') ?? ['quick', 'system']
 const selection = isBuilt ? selectFiles(import.meta.dirname, tiers) : undefined
 const excluded = ['**/node_modules/**', ...(selection?.leftOut ?? [])]
 
-const REGISTRY = 'packages/e2e/test/docs/registry.test.ts'
-const INSTALLATION = 'packages/e2e/test/docs/installation.test.ts'
+const REGISTRY = 'packages/e2e/test/release/registry.test.ts'
+const INSTALLATION = 'packages/e2e/test/release/installation.test.ts'
 
 /** All cores are busy, so further threads of the collector only add work. A larger young generation saves collections. */
 const COLLECTOR = [
@@ -51,7 +51,7 @@ const projects: TestProjectInlineConfiguration[] = [
     extends: true,
     test: {
       name: 'packages',
-      include: ['packages/*/{src,test}/**/*.test.ts'],
+      include: ['packages/*/{src,test,programs}/**/*.test.ts'],
       exclude: [...excluded, REGISTRY, INSTALLATION],
       env: {
         ...NO_PUBLIC_AUTHORITIES,
@@ -60,15 +60,15 @@ const projects: TestProjectInlineConfiguration[] = [
         XDG_CACHE_HOME: join(tmpdir(), 'bcos-ts-test-cache'),
       },
       globalSetup: [
-        'packages/e2e/test/bundle/setup.ts',
-        'packages/storage-sql/test/shared-servers.ts',
+        'packages/e2e/test/support/bundle/setup.ts',
+        'packages/fixtures/storage-sql/shared-servers.ts',
         'scripts/test-run/alliance-lock.ts',
       ],
       setupFiles: [
-        ...(isBuilt ? ['packages/node/test/bundled-threads.ts'] : []),
+        ...(isBuilt ? ['packages/e2e/test/support/bundle/bundled-threads.ts'] : []),
         'scripts/test-run/wait-for-alliance-lock.ts',
       ],
-      benchmark: { include: ['packages/*/{src,bench}/**/*.bench.ts'] },
+      benchmark: { include: ['packages/*/bench/**/*.bench.ts'] },
     },
   },
   {

@@ -3,9 +3,9 @@
 import { spawnSync } from 'node:child_process'
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { join, posix } from 'node:path'
+import { errorsOf, openBrowser, whyNoBrowser } from '@bcos-ts/fixtures/web/browser'
 import { preview } from 'vite'
 import { beforeAll, describe, expect, it, onTestFinished } from 'vitest'
-import { errorsOf, openBrowser, whyNoBrowser } from '../../packages/web/test/browser.ts'
 
 const ROOT = join(import.meta.dirname, '..', '..')
 const SITE = join(ROOT, 'site')

@@ -1,4 +1,4 @@
-/** The manual is the promise. `packages/e2e/test/docs/released.test.ts` runs the code of the released manual. */
+/** The manual is the promise. `packages/e2e/test/guides/released.test.ts` runs the code of the released manual. */
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'

@@ -5,10 +5,12 @@
 import { existsSync, readFileSync } from 'node:fs'
 import { dirname, join, sep } from 'node:path'
 import type { Reporter, TestModule } from 'vitest/node'
+import { folderOf } from '../package-folders.mjs'
 import { listSourceFiles } from '../source-files.ts'
 
+const FIXTURES = folderOf('fixtures')
 const MODULE_TAG = /(?<=^\/\/ @module-tag )\w+/gm
-const RELATIVE_IMPORT = /from '(\.[^']*\.ts)'/g
+const HELPER_IMPORT = /from '(?:(\.[^']*\.ts)|@bcos-ts\/fixtures\/([^']+))'/g
 
 /** A test has exactly one tier: the first of these that its tags name, or else `quick`. */
 const TIER_TAGS = ['platform', 'essential', 'long', 'system']
@@ -33,9 +35,10 @@ function isLoadedBy(tier: string, file: string): boolean {
   for (const one of files) {
     const text = readFileSync(one, 'utf8')
     if (tag.test(text)) return true
-    for (const [, path = ''] of text.matchAll(RELATIVE_IMPORT)) {
-      const helper = join(dirname(one), path)
-      if (helper.includes(`${sep}test${sep}`) && existsSync(helper)) files.add(helper)
+    for (const [, path, fixture] of text.matchAll(HELPER_IMPORT)) {
+      const helper = path === undefined ? join(FIXTURES, `${fixture}.ts`) : join(dirname(one), path)
+      const isHelper = helper.includes(`${sep}test${sep}`) || helper.startsWith(FIXTURES)
+      if (isHelper && existsSync(helper)) files.add(helper)
     }
   }
   return false

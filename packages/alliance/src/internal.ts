@@ -34,6 +34,7 @@ export type {
 export {
   type AllianceView,
   type GroupView,
+  listsOf,
   type MemberView,
   type ParticipantView,
   type RequestView,
@@ -49,18 +50,34 @@ export {
   RefusedError,
   UntrustedError,
 } from './errors.ts'
-export { applyAll } from './log/apply.ts'
+export { applyAll, applyEntry, type Outcome } from './log/apply.ts'
 export type {
   Approvals,
+  Asked,
+  Content,
   Expected,
+  Founded,
   GuardsVersion,
   MemberStanding,
   Organisation,
   Protection,
   Role,
+  SignedText,
 } from './log/content.ts'
 export { type HistoryAction, type HistoryEvent, historyText } from './log/history.ts'
-export { type LogEntry, nodeDigest } from './log/statement.ts'
+export {
+  idOf,
+  type LogEntry,
+  nodeDigest,
+  proofDigest,
+  signStatement,
+  statementId,
+} from './log/statement.ts'
 export { endpointOf, isHost, isName, isTitle, NAME_RULE, TITLE_RULE } from './names.ts'
 export { phraseOf } from './phrase.ts'
 export type { ConsentView } from './control/consent-view.ts'
+export { type AgreedGroup, agreedGroups } from './log/agreed-group.ts'
+export { towardsAssignments } from './log/assignments.ts'
+export { REVISION } from './log/notes.ts'
+export { type AllianceState, NO_ALLIANCE } from './log/state.ts'
+export type { Step } from './log/steps.ts'

@@ -1,6 +1,7 @@
 /** An agent follows the log in turns. These tests never give it a second turn, as on a busy machine. */
 import { silentLogger, systemRandom } from '@bcos-ts/common'
 import { until } from '@bcos-ts/common/internal/testing'
+import { TestLog, TestOrganisation } from '@bcos-ts/fixtures/alliance/organisations'
 import { afterEach, beforeEach, expect, it } from 'vitest'
 import { AllianceAgent } from '../src/agent/agent.ts'
 import type { NodeHost, StatementLog } from '../src/agent/ports.ts'
@@ -8,7 +9,6 @@ import { AgentControl } from '../src/control/agent-control.ts'
 import { controlClient } from '../src/control/client.ts'
 import { ControlServer } from '../src/control/server.ts'
 import { notesOf, REVISION } from '../src/log/notes.ts'
-import { TestLog, TestOrganisation } from './organisations.ts'
 
 const [a, b] = [new TestOrganisation('bank-a'), new TestOrganisation('bank-b')]
 const target = { url: '', token: '', noAnswer: (cause: unknown) => new Error(String(cause)) }

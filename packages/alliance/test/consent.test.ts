@@ -1,6 +1,7 @@
 /** What the log and the agents do so that no member is replaced without its consent (protocol/consent). */
 import { readFileSync } from 'node:fs'
 import { fromHex } from '@bcos-ts/common'
+import type { TestOrganisation } from '@bcos-ts/fixtures/alliance/organisations'
 import { encodeMandates } from '@bcos-ts/protocol/internal/groups'
 import { describe, expect, it } from 'vitest'
 import { decodeInvitation, keysOfSecret } from '../src/invitation.ts'
@@ -10,7 +11,6 @@ import { consentOf } from '../src/log/consent.ts'
 import { REVISION } from '../src/log/notes.ts'
 import { stepsOf } from '../src/log/steps.ts'
 import { Alliance, file, named, nextFile, REGULATOR, started } from './consenting.ts'
-import type { TestOrganisation } from './organisations.ts'
 
 describe('a new root key', () => {
   it('needs the recovery key beside the vote, and the next one needs the next recovery key', async () => {

@@ -1,6 +1,8 @@
+import { checkConsent } from '@bcos-ts/doctor/internal'
+import { controlOf } from '@bcos-ts/fixtures/alliance/inboxes'
+import { TestLog, TestOrganisation } from '@bcos-ts/fixtures/alliance/organisations'
 /** An alliance on a log in memory, in which members replace their root keys. */
 import { encodeMandate, encodeMandates } from '@bcos-ts/protocol/internal/groups'
-import { checkConsent } from '../../doctor/src/consent.ts'
 import { decodeInvitation, keysOfSecret } from '../src/invitation.ts'
 import { agreedGroups } from '../src/log/agreed-group.ts'
 import { consentOf, mandateOfNewKey } from '../src/log/consent.ts'
@@ -8,8 +10,6 @@ import type { Approvals } from '../src/log/content.ts'
 import { REVISION } from '../src/log/notes.ts'
 import type { ActualRoles } from '../src/log/plan.ts'
 import { phraseOf } from '../src/phrase.ts'
-import { controlOf } from './inboxes.ts'
-import { TestLog, TestOrganisation } from './organisations.ts'
 
 export const named = (name: string) => new TestOrganisation(name)
 export const REGULATOR = { memberKind: 'regulator' } as const

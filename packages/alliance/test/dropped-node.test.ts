@@ -1,13 +1,13 @@
 /** The others may drop or disconnect a node before its agent knows that the next node is announced, or that it has left. */
 import { silentLogger, systemTimers, type Timers, toHex, utf8 } from '@bcos-ts/common'
 import { until } from '@bcos-ts/common/internal/testing'
+import { nodeOf, TestLog, TestOrganisation } from '@bcos-ts/fixtures/alliance/organisations'
 import { expect, it, onTestFinished } from 'vitest'
 import { AllianceAgent } from '../src/agent/agent.ts'
 import { JoinServer } from '../src/agent/join-server.ts'
 import type { AgentMemory, NodeHost } from '../src/agent/ports.ts'
 import { Recovery } from '../src/agent/recovery.ts'
 import { RefusedError } from '../src/errors.ts'
-import { nodeOf, TestLog, TestOrganisation } from './organisations.ts'
 
 const GENESIS = '[group]\n    id=1\n'
 const bank = new TestOrganisation('bank')

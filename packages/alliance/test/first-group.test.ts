@@ -1,3 +1,4 @@
+import { TestLog, TestOrganisation } from '@bcos-ts/fixtures/alliance/organisations'
 import { beforeEach, describe, expect, it } from 'vitest'
 import { FollowedLog } from '../src/agent/followed-log.ts'
 import { type Founding, partnersOf } from '../src/control/founding.ts'
@@ -7,7 +8,6 @@ import { agreedGroups } from '../src/log/agreed-group.ts'
 import { historyText } from '../src/log/history.ts'
 import { REVISION } from '../src/log/notes.ts'
 import { groupPlans } from '../src/log/plan.ts'
-import { TestLog, TestOrganisation } from './organisations.ts'
 
 const named = (name: string) => new TestOrganisation(name)
 const [a, b, c, authority, supplier, notary] = [

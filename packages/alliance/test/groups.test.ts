@@ -1,10 +1,10 @@
+import { TestLog, TestOrganisation } from '@bcos-ts/fixtures/alliance/organisations'
 import { beforeEach, describe, expect, it } from 'vitest'
 import { assertKnowsExtensions } from '../src/agent/candidate-release.ts'
 import { assertPossible, assertUpdated } from '../src/control/ethereum-groups.ts'
 import { listsOf } from '../src/control/view.ts'
 import type { GroupExtensionFields } from '../src/log/content.ts'
 import { groupPlans, roleSteps } from '../src/log/plan.ts'
-import { TestLog, TestOrganisation } from './organisations.ts'
 
 const [a, b, c, regulator] = ['bank-a', 'bank-b', 'bank-c', 'regulator'].map(
   (name) => new TestOrganisation(name),

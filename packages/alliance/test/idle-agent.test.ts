@@ -1,10 +1,10 @@
 /** What an agent asks of its node while nothing changes, and how soon it then sees a change. */
 import { setImmediate } from 'node:timers/promises'
 import { silentLogger, type Timers } from '@bcos-ts/common'
+import { TestLog, TestOrganisation } from '@bcos-ts/fixtures/alliance/organisations'
 import { expect, it, onTestFinished } from 'vitest'
 import { AllianceAgent } from '../src/agent/agent.ts'
 import type { NodeHost } from '../src/agent/ports.ts'
-import { TestLog, TestOrganisation } from './organisations.ts'
 
 const bank = new TestOrganisation('bank')
 const { nodeId } = bank.organisation.place

@@ -1,4 +1,6 @@
 import { toHex } from '@bcos-ts/common'
+import { controlOf } from '@bcos-ts/fixtures/alliance/inboxes'
+import { TestLog, TestOrganisation } from '@bcos-ts/fixtures/alliance/organisations'
 import { decodeExtensionProposal, extensionDigest } from '@bcos-ts/protocol/internal'
 import { beforeEach, describe, expect, it } from 'vitest'
 import type { AgentControl } from '../src/control/agent-control.ts'
@@ -6,8 +8,6 @@ import { answerStatement } from '../src/control/group-statements.ts'
 import { callPhrases, sentenceOf } from '../src/inbox/item.ts'
 import { notesOf, REVISION } from '../src/log/notes.ts'
 import { phraseOf } from '../src/phrase.ts'
-import { controlOf } from './inboxes.ts'
-import { TestLog, TestOrganisation } from './organisations.ts'
 
 const named = (name: string) => new TestOrganisation(name)
 const [a, b, c, d, authority] = [named('a'), named('b'), named('c'), named('d'), named('authority')]

@@ -1,5 +1,11 @@
 import { connect } from 'node:net'
 import { silentLogger, systemRandom, systemTimers, toHex, utf8 } from '@bcos-ts/common'
+import {
+  HOUR_MS,
+  nodeOf,
+  TestLog,
+  TestOrganisation,
+} from '@bcos-ts/fixtures/alliance/organisations'
 import { afterEach, beforeEach, describe, expect, it, onTestFinished } from 'vitest'
 import { checkInvitation } from '../src/agent/check-invitation.ts'
 import { InviterLog } from '../src/agent/inviter-log.ts'
@@ -9,7 +15,6 @@ import { RefusedError } from '../src/errors.ts'
 import { fingerprintOf, type Invitation, keysOfSecret, newSecret } from '../src/invitation.ts'
 import type { Organisation } from '../src/log/content.ts'
 import { idOf, proofDigest, signStatement } from '../src/log/statement.ts'
-import { HOUR_MS, nodeOf, TestLog, TestOrganisation } from './organisations.ts'
 
 const GENESIS = '[group]\n    id=1\n'
 const [a, b] = [new TestOrganisation('bank-a'), new TestOrganisation('bank-b')]

@@ -1,4 +1,5 @@
 import { toHex } from '@bcos-ts/common'
+import { HOUR_MS, TestLog, TestOrganisation } from '@bcos-ts/fixtures/alliance/organisations'
 import type { GroupMember } from '@bcos-ts/protocol/internal'
 import { beforeEach, describe, expect, it } from 'vitest'
 import { FollowedLog } from '../src/agent/followed-log.ts'
@@ -10,7 +11,6 @@ import { REVISION } from '../src/log/notes.ts'
 import { groupPlans, networkPlan } from '../src/log/plan.ts'
 import { nodeDigest } from '../src/log/statement.ts'
 import { stepsOf } from '../src/log/steps.ts'
-import { HOUR_MS, TestLog, TestOrganisation } from './organisations.ts'
 
 const named = (name: string) => new TestOrganisation(name)
 const [a, b, c, d, spare, nextOfD] = [

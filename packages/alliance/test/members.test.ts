@@ -1,8 +1,8 @@
 import { guomiSuite } from '@bcos-ts/crypto'
+import { HOUR_MS, TestLog, TestOrganisation } from '@bcos-ts/fixtures/alliance/organisations'
 import { beforeEach, describe, expect, it } from 'vitest'
 import { applyAll } from '../src/log/apply.ts'
 import { networkPlan } from '../src/log/plan.ts'
-import { HOUR_MS, TestLog, TestOrganisation } from './organisations.ts'
 
 const [a, b, c, d] = ['bank-a', 'bank-b', '银行c', 'bank-d'].map(
   (name) => new TestOrganisation(name),

@@ -1,5 +1,6 @@
 import { toHex } from '@bcos-ts/common'
 import { standardSuite as suite } from '@bcos-ts/crypto'
+import { TestLog, TestOrganisation } from '@bcos-ts/fixtures/alliance/organisations'
 import { describe, expect, it } from 'vitest'
 import { register } from '../src/agent/accounts.ts'
 import { FollowedLog } from '../src/agent/followed-log.ts'
@@ -16,7 +17,6 @@ import { displayNameOf } from '../src/log/notes.ts'
 import { networkPlan } from '../src/log/plan.ts'
 import { idOf, nodeDigest, readStatement } from '../src/log/statement.ts'
 import { digitsOf, isPhraseOf, phraseOf } from '../src/phrase.ts'
-import { TestLog, TestOrganisation } from './organisations.ts'
 
 const a = new TestOrganisation('bank-a')
 const b = new TestOrganisation('bank-b')

@@ -1,3 +1,4 @@
+import { TestLog, TestOrganisation } from '@bcos-ts/fixtures/alliance/organisations'
 import type { GroupMember } from '@bcos-ts/protocol/internal'
 import { beforeEach, describe, expect, it } from 'vitest'
 import { listsOf } from '../src/control/view.ts'
@@ -5,7 +6,6 @@ import { agreedGroups } from '../src/log/agreed-group.ts'
 import type { Role } from '../src/log/content.ts'
 import { type ActualRoles, groupPlans, roleSteps } from '../src/log/plan.ts'
 import { stepsOf } from '../src/log/steps.ts'
-import { TestLog, TestOrganisation } from './organisations.ts'
 
 const [a, b, c, regulator] = ['bank-a', 'bank-b', 'bank-c', 'regulator'].map(
   (name) => new TestOrganisation(name),

@@ -1,10 +1,11 @@
 /** Another member changes what an organisation has signed, or posts it again. The log takes only what its author meant. */
 import { concatBytes, fromUtf8, silentLogger, toHex, utf8 } from '@bcos-ts/common/internal'
 import { until } from '@bcos-ts/common/internal/testing'
+import { TestLog, TestOrganisation } from '@bcos-ts/fixtures/alliance/organisations'
+import { keepsFields, uncoveredAlterations } from '@bcos-ts/fixtures/common/alterations'
+import { guomiSuite, standardSuite } from '@bcos-ts/fixtures/crypto/fast-suites'
 import { encodeMandate, encodeNodeList } from '@bcos-ts/protocol/internal/groups'
 import { describe, expect, it, onTestFinished } from 'vitest'
-import { keepsFields, uncoveredAlterations } from '../../common/test/alterations.ts'
-import { guomiSuite, standardSuite } from '../../crypto/test/fast-suites.ts'
 import { AllianceAgent } from '../src/agent/agent.ts'
 import { greetingDigest } from '../src/agent/join-server.ts'
 import type { NodeHost, StatementLog } from '../src/agent/ports.ts'
@@ -14,7 +15,6 @@ import type { Content } from '../src/log/content.ts'
 import { notesOf, REVISION } from '../src/log/notes.ts'
 import type { AllianceState } from '../src/log/state.ts'
 import { idOf, nodeDigest, proofDigest, signStatement } from '../src/log/statement.ts'
-import { TestLog, TestOrganisation } from './organisations.ts'
 
 const REPETITION = 'it is a repetition of an old statement'
 

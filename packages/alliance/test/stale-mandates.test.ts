@@ -1,3 +1,5 @@
+import { controlOf } from '@bcos-ts/fixtures/alliance/inboxes'
+import type { TestOrganisation } from '@bcos-ts/fixtures/alliance/organisations'
 /** What agents do so that no former recovery key or trustee counts in a group with property (protocol/consent). */
 import { encodeMandates } from '@bcos-ts/protocol/internal/groups'
 import { expect, it } from 'vitest'
@@ -7,8 +9,6 @@ import { consentOf } from '../src/log/consent.ts'
 import type { ActualRoles } from '../src/log/plan.ts'
 import { stepsOf } from '../src/log/steps.ts'
 import { type Alliance, file, named, nextFile, started } from './consenting.ts'
-import { controlOf } from './inboxes.ts'
-import type { TestOrganisation } from './organisations.ts'
 
 const LACKS_TRUSTEE = /lacks the present recovery key or trustee of regulator/
 const LACKS_OWN = /lacks the present recovery key or trustee of this organisation/

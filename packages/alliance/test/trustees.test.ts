@@ -1,6 +1,7 @@
 /** Only a member chooses who can consent for it (protocol/consent). */
 import { readFileSync } from 'node:fs'
 import { fromHex } from '@bcos-ts/common'
+import type { TestOrganisation } from '@bcos-ts/fixtures/alliance/organisations'
 import { encodeMandates } from '@bcos-ts/protocol/internal/groups'
 import { describe, expect, it } from 'vitest'
 import { trusteeOffer } from '../src/control/trustee-choice.ts'
@@ -13,7 +14,6 @@ import { stepsOf } from '../src/log/steps.ts'
 import { NOTICE_MS } from '../src/log/trustees.ts'
 import { phraseOf } from '../src/phrase.ts'
 import { Alliance, file, named, nextFile, REGULATOR, started } from './consenting.ts'
-import type { TestOrganisation } from './organisations.ts'
 
 const questionsOf = async (all: Alliance, one = all.c) =>
   (await all.at(one).inbox()).items.filter(({ kind }) => kind === 'trustee')

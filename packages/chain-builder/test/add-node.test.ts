@@ -6,6 +6,7 @@ import { systemClock, systemRandom, toHex } from '@bcos-ts/common'
 import { guomiSuite, standardSuite } from '@bcos-ts/crypto'
 import { certificatesFromPem } from '@bcos-ts/crypto/certificate'
 import { privateKeyFromPem } from '@bcos-ts/crypto/key-file'
+import { planChain } from '@bcos-ts/fixtures/chain-builder/plans'
 import { encryptNode, groupRegistryOf, readNodeFiles, unlockFiles } from '@bcos-ts/node/internal'
 import { withKeys } from '@bcos-ts/protocol/internal/ini'
 import { afterEach, beforeEach, describe, expect, it, onTestFinished } from 'vitest'
@@ -17,7 +18,6 @@ import {
   writeChain,
   writeNode,
 } from '../src/internal.ts'
-import { planChain } from './support.ts'
 
 const NODE0 = '127.0.0.1/node0'
 /** Reserved for documentation; nothing is sent there. */

@@ -2,6 +2,7 @@ import { toHex } from '@bcos-ts/common'
 import { type Certificate, certificatesFromPem, verifyChain } from '@bcos-ts/crypto/certificate'
 import { isNodeKey, privateKeyFromPem } from '@bcos-ts/crypto/key-file'
 import { rsaVerifier } from '@bcos-ts/crypto/node'
+import { countingRandom, planChain, textOf } from '@bcos-ts/fixtures/chain-builder/plans'
 import { parseGroupConfig, parseNodeConfig } from '@bcos-ts/node/internal'
 import { parseGenesisFile, parseIni } from '@bcos-ts/protocol/internal/ini'
 import { describe, expect, it } from 'vitest'
@@ -10,7 +11,6 @@ import { parseHostFile } from '../src/build-chain/host-list.ts'
 import { parseHostList } from '../src/internal.ts'
 import reference from '../vectors/configuration.json' with { type: 'json' }
 import tree from '../vectors/tree.json' with { type: 'json' }
-import { countingRandom, planChain, textOf } from './support.ts'
 
 const HOST = '127.0.0.1'
 const NODE0 = `${HOST}/node0`

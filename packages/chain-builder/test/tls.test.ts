@@ -1,9 +1,9 @@
 import { once } from 'node:events'
 import { connect, createServer, type TLSSocket } from 'node:tls'
 import { parseCertificate } from '@bcos-ts/crypto/certificate'
+import { planChain, textOf } from '@bcos-ts/fixtures/chain-builder/plans'
 import { describe, expect, it } from 'vitest'
 import type { ChainPlan } from '../src/build-chain/build-chain.ts'
-import { planChain, textOf } from './support.ts'
 
 /** How nodes of 2.x speak TLS (protocol/p2p §1). */
 const TLS = {

@@ -11,10 +11,10 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { gunzipSync } from 'node:zlib'
 import { fromUtf8 } from '@bcos-ts/common/internal'
+import { planChain, textOf } from '@bcos-ts/fixtures/chain-builder/plans'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
 import type { ChainPlan } from '../src/build-chain/build-chain.ts'
 import { parseHostList, writeChain } from '../src/internal.ts'
-import { planChain, textOf } from './support.ts'
 
 let folder: string
 

@@ -1,9 +1,9 @@
 /** A lock is known by what the bucket does, whatever it calls its refusal. */
 import { utf8 } from '@bcos-ts/common'
 import { ManualClock, until } from '@bcos-ts/common/internal/testing'
+import { MockBucket, refuse } from '@bcos-ts/fixtures/chain-data/mock-bucket'
 import { expect, it } from 'vitest'
 import { openPlace } from '../src/archive/open-place.ts'
-import { MockBucket, refuse } from './mock-bucket.ts'
 
 const TEXT = utf8('text')
 

@@ -15,6 +15,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { EMPTY_BYTES, fromUtf8, utf8, whenLoaded } from '@bcos-ts/common/internal'
 import { HANG_MS, ManualClock, until } from '@bcos-ts/common/internal/testing'
+import { MockBucket, refuse } from '@bcos-ts/fixtures/chain-data/mock-bucket'
 import { archiveFileName } from '@bcos-ts/storage-crud/internal/archive'
 import { archivePieces } from '@bcos-ts/storage-crud/internal/maintenance'
 import { afterAll, describe, expect, it } from 'vitest'
@@ -25,7 +26,6 @@ import { missingMountOf } from '../src/archive/mount-table.ts'
 import { openArchive } from '../src/archive/open-archive.ts'
 import { openPlace } from '../src/archive/open-place.ts'
 import { type Place, refusalOf } from '../src/archive/place.ts'
-import { MockBucket, refuse } from './mock-bucket.ts'
 
 const top = mkdtempSync(join(tmpdir(), 'bcos-ts-places-'))
 afterAll(() => rmSync(top, { recursive: true }))

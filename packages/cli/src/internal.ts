@@ -4,3 +4,4 @@
  */
 export * from './index.ts'
 export { Terminal } from '@bcos-ts/shell/internal'
+export { COUNTER_SOURCE } from './demo/counter-contract.ts'

@@ -22,10 +22,10 @@ import {
   publicKeyFromPem,
   publicKeyToPem,
 } from '@bcos-ts/crypto/internal/key-file'
+import { bcosTs } from '@bcos-ts/fixtures/cli/run'
+import { modeOf, OWNER_ONLY } from '@bcos-ts/fixtures/common/file-mode'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
-import { modeOf, OWNER_ONLY } from '../../common/test/file-mode.ts'
 import vectors from '../vectors/accounts.json' with { type: 'json' }
-import { bcosTs } from './support.ts'
 
 const SUITES = [
   ['standard', standardSuite, 'ecdsa'],

@@ -3,8 +3,8 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { encodeInvitation } from '@bcos-ts/alliance/internal'
 import { standardSuite } from '@bcos-ts/crypto'
+import { bcosTs } from '@bcos-ts/fixtures/cli/run'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
-import { bcosTs } from './support.ts'
 
 let parent: string
 let place: readonly string[]

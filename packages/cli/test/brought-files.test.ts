@@ -5,11 +5,11 @@ import { join } from 'node:path'
 import { PassThrough } from 'node:stream'
 import { concatBytes, fromHex, fromUtf8, utf8 } from '@bcos-ts/common/internal'
 import { encodePkcs12, generateAccountKey } from '@bcos-ts/crypto/key-file'
+import { bcosTs } from '@bcos-ts/fixtures/cli/run'
 import { type DevNode, startDevNode } from '@bcos-ts/node'
 import { readChainSettings, Terminal } from '@bcos-ts/shell/internal'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { main } from '../src/index.ts'
-import { bcosTs } from './support.ts'
 
 const GREEN_TEA_IN_GBK = fromHex('c2ccb2e8')
 

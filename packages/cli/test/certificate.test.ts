@@ -5,10 +5,10 @@ import { join } from 'node:path'
 import { type ChainPlan, writeChain } from '@bcos-ts/chain-builder/internal'
 import { systemClock } from '@bcos-ts/common'
 import { certificatesOfFile } from '@bcos-ts/crypto/certificate'
+import { planChain, textOf } from '@bcos-ts/fixtures/chain-builder/plans'
+import { bcosTs } from '@bcos-ts/fixtures/cli/run'
+import { planOrganisation } from '@bcos-ts/provision/internal'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { planChain, textOf } from '../../chain-builder/test/support.ts'
-import { planOrganisation } from '../../provision/src/alliance/create/plan-organisation.ts'
-import { bcosTs } from './support.ts'
 
 let folder: string
 let plan: ChainPlan

@@ -2,12 +2,12 @@ import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSy
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { certificatesFromPem } from '@bcos-ts/crypto/certificate'
+import { planChain } from '@bcos-ts/fixtures/chain-builder/plans'
+import { bcosTs } from '@bcos-ts/fixtures/cli/run'
+import { outsideFile } from '@bcos-ts/fixtures/crypto/outside-files'
 import { parseNodeConfig } from '@bcos-ts/node/internal'
 import { writeChain } from '@bcos-ts/provision'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
-import { planChain } from '../../chain-builder/test/support.ts'
-import { outsideFile } from '../../crypto/test/outside-files.ts'
-import { bcosTs } from './support.ts'
 
 let folder: string
 let output: string

@@ -3,13 +3,13 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'nod
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { toHex } from '@bcos-ts/common'
+import { ContractFolder } from '@bcos-ts/console/internal'
+import { bcosTs } from '@bcos-ts/fixtures/cli/run'
+import { typeAt } from '@bcos-ts/fixtures/cli/screen'
 import { type DevNode, type MemoryChain, startDevNode, startMemoryChain } from '@bcos-ts/node'
 import { Client, createEvidence, httpTransport } from '@bcos-ts/sdk'
 import { COMPILERS } from '@bcos-ts/solidity/internal'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { ContractFolder } from '../../console/src/contract-folder.ts'
-import { typeAt } from './screen.ts'
-import { bcosTs } from './support.ts'
 
 let chain: DevNode
 let guomi: DevNode

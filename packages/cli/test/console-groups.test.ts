@@ -4,8 +4,8 @@ import { createServer, type Server } from 'node:http'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { json } from 'node:stream/consumers'
+import { bcosTs } from '@bcos-ts/fixtures/cli/run'
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest'
-import { bcosTs } from './support.ts'
 
 const NODE_ID = 'c1f0'.repeat(32)
 

@@ -1,11 +1,11 @@
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
+import { planChain } from '@bcos-ts/fixtures/chain-builder/plans'
+import { bcosTs } from '@bcos-ts/fixtures/cli/run'
 import type { ExecutionDifference } from '@bcos-ts/protocol/internal/ports'
 import { parseHostList, writeChain } from '@bcos-ts/provision'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { planChain } from '../../chain-builder/test/support.ts'
-import { bcosTs } from './support.ts'
 
 const HASHES = ['a1'.repeat(32), 'b2'.repeat(32)] as const
 

@@ -6,11 +6,11 @@ import { toHex } from '@bcos-ts/common'
 import { standardSuite as suite } from '@bcos-ts/crypto'
 import { nodeSm4Gcm } from '@bcos-ts/crypto/node'
 import { DocumentFiles, openDocumentKey, writeDocumentKey } from '@bcos-ts/documents'
+import { bcosTs } from '@bcos-ts/fixtures/cli/run'
 import { startNode } from '@bcos-ts/node'
 import { encodeManifest } from '@bcos-ts/protocol/internal/documents'
+import { reservePorts } from '@bcos-ts/testing/servers'
 import { expect, it, onTestFinished } from 'vitest'
-import { reservePorts } from '../../testing/src/servers/ports.ts'
-import { bcosTs } from './support.ts'
 
 it('restores documents with the node key alone, also after a backup with another key', async () => {
   const [parent, port] = [mkdtempSync(join(tmpdir(), 'bcos-ts-key-')), await reservePorts(3)]

@@ -4,11 +4,11 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { startKeyManager, SuperKeys } from '@bcos-ts/chain-data/internal/key-manager'
 import { systemClock } from '@bcos-ts/common'
+import { bcosTs } from '@bcos-ts/fixtures/cli/run'
 import { startNode } from '@bcos-ts/node'
 import { withKeys } from '@bcos-ts/protocol/internal/ini'
+import { reservePorts } from '@bcos-ts/testing/servers'
 import { afterAll, describe, expect, it, onTestFinished } from 'vitest'
-import { reservePorts } from '../../testing/src/servers/ports.ts'
-import { bcosTs } from './support.ts'
 
 const parent = mkdtempSync(join(tmpdir(), 'bcos-ts-encrypt-'))
 afterAll(() => rmSync(parent, { recursive: true }))

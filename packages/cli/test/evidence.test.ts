@@ -3,11 +3,11 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { standardSuite } from '@bcos-ts/crypto'
+import { bcosTs } from '@bcos-ts/fixtures/cli/run'
+import older from '@bcos-ts/fixtures/sdk/vectors/older-evidence.json' with { type: 'json' }
 import { startMemoryChain } from '@bcos-ts/node'
 import { Client, DagTransfer, generateAccount, httpTransport } from '@bcos-ts/sdk'
 import { expect, it, onTestFinished } from 'vitest'
-import older from '../../sdk/vectors/older-evidence.json' with { type: 'json' }
-import { bcosTs } from './support.ts'
 
 it('exports evidence, and verifies it without the node', async () => {
   const folder = mkdtempSync(join(tmpdir(), 'bcos-ts-evidence-'))

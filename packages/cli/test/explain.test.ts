@@ -1,5 +1,5 @@
+import { bcosTs } from '@bcos-ts/fixtures/cli/run'
 import { describe, expect, it } from 'vitest'
-import { bcosTs } from './support.ts'
 
 describe('bcos-ts explain', () => {
   it.each([

@@ -5,6 +5,7 @@ import { join } from 'node:path'
 import { recordOf } from '@bcos-ts/common/internal'
 import { standardSuite } from '@bcos-ts/crypto'
 import { startDevChain } from '@bcos-ts/dev-chain'
+import { bcosTs } from '@bcos-ts/fixtures/cli/run'
 import { type DevNode, startDevNode } from '@bcos-ts/node'
 import { genesisHash } from '@bcos-ts/protocol'
 import {
@@ -17,7 +18,6 @@ import {
 import { parseGenesisFile } from '@bcos-ts/protocol/internal/ini'
 import { Client, httpTransport } from '@bcos-ts/sdk'
 import { afterAll, expect, it, onTestFinished } from 'vitest'
-import { bcosTs } from './support.ts'
 
 const parent = mkdtempSync(join(tmpdir(), 'bcos-ts-extensions-'))
 const FLAGS = optionalExtensions().map(flagOfExtension)

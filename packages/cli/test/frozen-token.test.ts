@@ -1,3 +1,4 @@
+import { bcosTs } from '@bcos-ts/fixtures/cli/run'
 // @module-tag system
 /** A frozen token does not tell its decimals, so an audit must guess neither its amounts nor those of the asset that it backs. */
 import { startDevNode } from '@bcos-ts/node'
@@ -17,7 +18,6 @@ import {
 } from '@bcos-ts/sdk'
 import { compileText } from '@bcos-ts/solidity'
 import { expect, it, onTestFinished } from 'vitest'
-import { bcosTs } from './support.ts'
 
 const SOURCE = `pragma solidity ^0.6.0;
 contract Cash {

@@ -12,24 +12,24 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { bigIntToBytes, concatBytes, EMPTY_BYTES, fromHex, to0x } from '@bcos-ts/common/internal'
 import { standardSuite } from '@bcos-ts/crypto'
-import { startNode } from '@bcos-ts/node'
-import { compiledContract, connectChains } from '@bcos-ts/relay'
-import { accountOf, Client, Contract, httpTransport, NativeContract } from '@bcos-ts/sdk'
-import { afterAll, beforeAll, expect, it } from 'vitest'
-import { always, callData } from '../../node/test/ethereum/code.ts'
+import { bcosTs } from '@bcos-ts/fixtures/cli/run'
+import { always, callData } from '@bcos-ts/fixtures/node/ethereum/code'
 import {
   ALICE,
   authorization,
   BOB,
   CHAIN_ID,
   ethereumTransaction,
-} from '../../node/test/ethereum/group.ts'
-import { fastTime } from '../../node/test/fast-time.ts'
-import { deployer } from '../../node/test/memory-chain.ts'
-import { relayAll } from '../../relay/test/relay-all.ts'
-import version2 from '../../relay/vectors/version-2.json' with { type: 'json' }
-import { reservePorts } from '../../testing/src/servers/ports.ts'
-import { bcosTs } from './support.ts'
+} from '@bcos-ts/fixtures/node/ethereum/group'
+import { fastTime } from '@bcos-ts/fixtures/node/fast-time'
+import { deployer } from '@bcos-ts/fixtures/node/memory-chain'
+import { relayAll } from '@bcos-ts/fixtures/relay/relay-all'
+import version2 from '@bcos-ts/fixtures/relay/vectors/version-2.json' with { type: 'json' }
+import { startNode } from '@bcos-ts/node'
+import { compiledContract, connectChains } from '@bcos-ts/relay'
+import { accountOf, Client, Contract, httpTransport, NativeContract } from '@bcos-ts/sdk'
+import { reservePorts } from '@bcos-ts/testing/servers'
+import { afterAll, beforeAll, expect, it } from 'vitest'
 
 const parent = mkdtempSync(join(tmpdir(), 'bcos-ts-groups-'))
 const folder = join(parent, 'nodes', '127.0.0.1', 'node0')

@@ -3,13 +3,13 @@ import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { fromHex } from '@bcos-ts/common'
+import { checkHiddenAssets } from '@bcos-ts/doctor/internal'
+import { bcosTs } from '@bcos-ts/fixtures/cli/run'
 import { chainContracts, type DevNodeInit, startDevNode } from '@bcos-ts/node'
 import { selectorOf } from '@bcos-ts/protocol/abi'
 import { DEFAULT_RULES, withHiddenTransfers } from '@bcos-ts/protocol/internal'
 import { accountOf, Client, httpTransport, NativeContract } from '@bcos-ts/sdk'
 import { expect, it, onTestFinished } from 'vitest'
-import { checkHiddenAssets } from '../../doctor/src/old-hidden-assets.ts'
-import { bcosTs } from './support.ts'
 
 const HIDDEN_ASSET = '4002'.padStart(40, '0')
 const rules = withHiddenTransfers()

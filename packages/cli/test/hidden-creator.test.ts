@@ -6,14 +6,14 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { concatBytes, fromHex } from '@bcos-ts/common'
 import { createNodeSuites } from '@bcos-ts/crypto/node'
+import { bcosTs } from '@bcos-ts/fixtures/cli/run'
 import { memoryNodes } from '@bcos-ts/node/internal'
 import { encodeAbi } from '@bcos-ts/protocol/abi'
 import { withKeys } from '@bcos-ts/protocol/internal/ini'
 import { HttpServer } from '@bcos-ts/rpc/http'
 import { Client, generateAccount, httpTransport } from '@bcos-ts/sdk'
+import { SHIPPED } from '@bcos-ts/service/internal'
 import { expect, it, onTestFinished } from 'vitest'
-import { SHIPPED } from '../../service/src/chain/shipped-data.ts'
-import { bcosTs } from './support.ts'
 
 const LOST_KEY = fromHex('0256b328b30c8bf5839e24058747879408bdb36241dc9c2e7c619faa12b2920967')
 

@@ -4,13 +4,13 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { toHex } from '@bcos-ts/common'
+import { bcosTs } from '@bcos-ts/fixtures/cli/run'
 import { type DevNodeInit, startDevNode } from '@bcos-ts/node'
 import { GROUP_MEMBERS_ADDRESS } from '@bcos-ts/protocol/internal'
+import { hiddenAssetsOf } from '@bcos-ts/provision/internal'
 import { accountOf, Client, httpTransport, NativeContract } from '@bcos-ts/sdk'
 import { readBody, serveHttp } from '@bcos-ts/secure-link/internal/http'
 import { expect, it, onTestFinished } from 'vitest'
-import { hiddenAssetsOf } from '../../provision/src/alliance/agent/hidden-holdings.ts'
-import { bcosTs } from './support.ts'
 
 async function start(extensions: DevNodeInit['extensions'] & {}, hasCppMembers = false) {
   const folder = mkdtempSync(join(tmpdir(), 'bcos-ts-successor-'))

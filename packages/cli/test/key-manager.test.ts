@@ -8,8 +8,8 @@ import {
   SuperKeys,
 } from '@bcos-ts/chain-data/internal/key-manager'
 import { systemClock, toHex, utf8 } from '@bcos-ts/common'
+import vectors from '@bcos-ts/fixtures/crypto/vectors/disk-encryption.json' with { type: 'json' }
 import { afterEach, describe, expect, it } from 'vitest'
-import vectors from '../../crypto/vectors/disk-encryption.json' with { type: 'json' }
 
 let manager: KeyManager | undefined
 let log: string[] = []

@@ -1,11 +1,12 @@
-// @module-tag system
 import { spawnSync } from 'node:child_process'
 import { chownSync, mkdtempSync, readFileSync, realpathSync, rmSync, statSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
+// @module-tag system
+import { fileOf } from '@bcos-ts/fixtures/packages'
+import { hasRocksDb, rocksDbNote } from '@bcos-ts/fixtures/storage-crud/rocks-library'
 import { setWebPassword } from '@bcos-ts/web/internal'
 import { afterAll, describe, expect, it } from 'vitest'
-import { hasRocksDb, rocksDbNote } from '../../storage-crud/test/rocks-library.ts'
 
 const folder = realpathSync(mkdtempSync(join(tmpdir(), 'bcos-power-')))
 afterAll(() => rmSync(folder, { recursive: true }))
@@ -34,7 +35,7 @@ for (const step of steps) {
   process.chdir('.')
 }`
 
-const JOURNAL = new URL('../../service/dist/store/journal.js', import.meta.url)
+const JOURNAL = fileOf('service', 'dist/store/journal.js')
 /** After the start, its steps write a small block, a large block and a record of the service. */
 const WRITES = `
 import { randomBytes } from 'node:crypto'

@@ -4,32 +4,32 @@ import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { systemClock } from '@bcos-ts/common'
+import { bcosTs } from '@bcos-ts/fixtures/cli/run'
+import { connectOldChains, startChain } from '@bcos-ts/fixtures/relay/old-chains'
+import { relayAll } from '@bcos-ts/fixtures/relay/relay-all'
+import { DAY_MS, numberOf, operator } from '@bcos-ts/fixtures/relay/restricted-chains'
+import { startRelay } from '@bcos-ts/fixtures/relay/running-relay'
+import version2 from '@bcos-ts/fixtures/relay/vectors/version-2.json' with { type: 'json' }
+import version3 from '@bcos-ts/fixtures/relay/vectors/version-3.json' with { type: 'json' }
+import { plainHttp } from '@bcos-ts/fixtures/sdk/plain-http'
 import { startNode } from '@bcos-ts/node'
 import {
+  ChainPort,
   ChannelControl,
   compiledContract,
   connectChains,
   type ConnectedChain,
+  encodeContents,
   findChannelProblems,
+  findRoutes,
+  followUpTo,
+  messengerOf,
+  relay as relayRound,
 } from '@bcos-ts/relay/internal'
 import { guardianIn, relayChainsIn } from '@bcos-ts/relay/internal/settings'
 import { Client, Contract, NoConnectionError, type Transport } from '@bcos-ts/sdk/internal'
+import { reservePorts } from '@bcos-ts/testing/servers'
 import { expect, it, onTestFinished, vi } from 'vitest'
-import { ChainPort } from '../../relay/src/chain-port.ts'
-import { messengerOf } from '../../relay/src/connect.ts'
-import { encodeContents } from '../../relay/src/encode.ts'
-import { followUpTo } from '../../relay/src/follow.ts'
-import { relay as relayRound } from '../../relay/src/relay-round.ts'
-import { findRoutes } from '../../relay/src/routes.ts'
-import { connectOldChains, startChain } from '../../relay/test/old-chains.ts'
-import { relayAll } from '../../relay/test/relay-all.ts'
-import { DAY_MS, numberOf, operator } from '../../relay/test/restricted-chains.ts'
-import { startRelay } from '../../relay/test/running-relay.ts'
-import version2 from '../../relay/vectors/version-2.json' with { type: 'json' }
-import version3 from '../../relay/vectors/version-3.json' with { type: 'json' }
-import { plainHttp } from '../../sdk/test/plain-http.ts'
-import { reservePorts } from '../../testing/src/servers/ports.ts'
-import { bcosTs } from './support.ts'
 
 type Ends = readonly [ConnectedChain, ConnectedChain]
 

@@ -4,14 +4,14 @@ import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSyn
 import { createServer } from 'node:net'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
+import { bcosTs } from '@bcos-ts/fixtures/cli/run'
+import { startChain, withOldContracts } from '@bcos-ts/fixtures/relay/old-chains'
 import { startDevNode, startNode } from '@bcos-ts/node'
 import { Relay, type RelayChain } from '@bcos-ts/relay/internal'
 import { relayChainsIn } from '@bcos-ts/relay/settings'
 import { createAccountFile } from '@bcos-ts/shell/internal'
+import { reservePorts } from '@bcos-ts/testing/servers'
 import { afterAll, expect, it, onTestFinished } from 'vitest'
-import { startChain, withOldContracts } from '../../relay/test/old-chains.ts'
-import { reservePorts } from '../../testing/src/servers/ports.ts'
-import { bcosTs } from './support.ts'
 
 const folder = mkdtempSync(join(tmpdir(), 'bcos-ts-relay-'))
 const file = join(folder, 'relay.json')

@@ -2,9 +2,9 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { gzipSync } from 'node:zlib'
+import { bcosTs } from '@bcos-ts/fixtures/cli/run'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
 import recording from '../vectors/recording.json' with { type: 'json' }
-import { bcosTs } from './support.ts'
 
 type Block = (typeof recording.blocks)[number]
 

@@ -3,10 +3,10 @@ import { mkdtempSync, rmSync } from 'node:fs'
 import { connect } from 'node:net'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
+import { bcosTs } from '@bcos-ts/fixtures/cli/run'
 import { groupRegistryOf, readNodeFiles, savePeers, startDevNode, startNode } from '@bcos-ts/node'
 import { Client, httpTransport } from '@bcos-ts/sdk'
 import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest'
-import { bcosTs } from './support.ts'
 
 const parent = mkdtempSync(join(tmpdir(), 'bcos-ts-start-node-'))
 const config = join(parent, 'nodes', '127.0.0.1', 'node0', 'config.ini')

@@ -5,6 +5,7 @@ import { join } from 'node:path'
 import { systemClock } from '@bcos-ts/common'
 import { standardSuite } from '@bcos-ts/crypto'
 import { startDevChain } from '@bcos-ts/dev-chain'
+import { bcosTs } from '@bcos-ts/fixtures/cli/run'
 import { type DevNode, startDevNode } from '@bcos-ts/node'
 import {
   artifactCode,
@@ -16,7 +17,6 @@ import {
   readArtifact,
 } from '@bcos-ts/sdk'
 import { afterAll, beforeAll, expect, it } from 'vitest'
-import { bcosTs } from './support.ts'
 
 const folder = mkdtempSync(join(tmpdir(), 'bcos-ts-'))
 const SOURCES = {

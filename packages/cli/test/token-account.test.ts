@@ -5,15 +5,15 @@ import { join } from 'node:path'
 import { fromHex, toHex } from '@bcos-ts/common'
 import { standardSuite } from '@bcos-ts/crypto'
 import { ecKeyPair, privateKeyToPem } from '@bcos-ts/crypto/internal/key-file'
-import { type DevNode, startDevNode } from '@bcos-ts/node'
-import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest'
+import { bcosTs, type Outcome } from '@bcos-ts/fixtures/cli/run'
 import {
   createSoftToken,
   SOFTHSM,
   SOFTHSM_HINT,
   type SoftToken,
-} from '../../crypto/test/soft-token.ts'
-import { bcosTs, type Outcome } from './support.ts'
+} from '@bcos-ts/fixtures/crypto/soft-token'
+import { type DevNode, startDevNode } from '@bcos-ts/node'
+import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest'
 
 const ALICE = ecKeyPair('secp256k1', fromHex('77'.repeat(32)))
 const ADDRESS = `0x${toHex(standardSuite.address(ALICE.publicKey))}`

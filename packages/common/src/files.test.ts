@@ -14,8 +14,8 @@ import {
 } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
+import { modeOf, OWNER_ONLY } from '@bcos-ts/fixtures/common/file-mode'
 import { afterEach, beforeEach, describe, expect, it, onTestFinished } from 'vitest'
-import { modeOf, OWNER_ONLY } from '../test/file-mode.ts'
 import {
   createFile,
   editFile,

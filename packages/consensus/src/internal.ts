@@ -47,3 +47,7 @@ export { isRotation, rotationTransaction } from './rpbft/rotation-transaction.ts
 export { refusesSyncedHeader } from './synced-blocks/check-synced-block.ts'
 export { createSyncedBlocks } from './synced-blocks/synced-blocks.ts'
 export { consensusErrorGuide } from './error-guide.ts'
+export { Executions, type ExecutionsInit } from './driver/executions.ts'
+export { encodeMessage, typeOf } from './ordering/messages.ts'
+export { encodeCommitProof } from './pbft/commit-proof.ts'
+export { executeWithinLimit } from './sealer/work-limit.ts'

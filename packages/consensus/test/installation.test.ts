@@ -1,4 +1,5 @@
 import { readFileSync } from 'node:fs'
+import { fileOf } from '@bcos-ts/fixtures/packages'
 import { expect, it } from 'vitest'
 
 const SCOPE = '@bcos-ts/'
@@ -8,7 +9,7 @@ function closureOf(name: string, found = new Set<string>()): ReadonlySet<string>
   if (found.has(name)) return found
   found.add(name)
   if (!name.startsWith(SCOPE)) return found
-  const file = new URL(`../../${name.slice(SCOPE.length)}/package.json`, import.meta.url)
+  const file = fileOf(name.slice(SCOPE.length), 'package.json')
   const manifest: Record<string, object | undefined> = JSON.parse(readFileSync(file, 'utf8'))
   for (const key of ['dependencies', 'optionalDependencies', 'peerDependencies']) {
     for (const dependency of Object.keys(manifest[key] ?? {})) closureOf(dependency, found)

@@ -1,3 +1,4 @@
+import { proposalNamed } from '@bcos-ts/fixtures/consensus/scenario'
 import { createSimulatedSuite } from '@bcos-ts/testing/simulator'
 import { committeeOf } from '../src/committee.ts'
 import { completeProposal, type CompleteProposal } from '../src/pbft/proposal.ts'
@@ -6,7 +7,6 @@ import { VoteFlag, type VoteRequest } from '../src/raft/messages.ts'
 import type { DurableRaft, RaftEffect, RaftEvent, RaftState } from '../src/raft/state.ts'
 import { raftStep, startRaft } from '../src/raft/step.ts'
 import { raftDeadlineMs } from '../src/raft/timing.ts'
-import { proposalNamed } from './scenario.ts'
 
 const suite = createSimulatedSuite()
 export const SEALERS = ['0a', '0b', '0c', '0d', '0e'].map((two) => two.repeat(64))

@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { Scenario } from '@bcos-ts/fixtures/consensus/scenario'
 import { describe, expect, it } from 'vitest'
-import { Scenario } from './scenario.ts'
 
 const HERE = join(import.meta.dirname, 'scenarios')
 const scripts = readdirSync(HERE).filter(

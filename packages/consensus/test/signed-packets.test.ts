@@ -4,6 +4,8 @@
  */
 import { concatBytes, toHex } from '@bcos-ts/common'
 import { createNodeSuites } from '@bcos-ts/crypto/node'
+import { uncoveredAlterations } from '@bcos-ts/fixtures/common/alterations'
+import { headerOf } from '@bcos-ts/fixtures/consensus/header'
 import {
   decodeList,
   decodeSequence,
@@ -16,7 +18,6 @@ import {
 import type { CryptoSuite } from '@bcos-ts/protocol/ports'
 import { createSimulatedSuite } from '@bcos-ts/testing/simulator'
 import { describe, expect, it } from 'vitest'
-import { uncoveredAlterations } from '../../common/test/alterations.ts'
 import { committeeOf } from '../src/committee.ts'
 import { readPacket } from '../src/driver/incoming.ts'
 import { Signer } from '../src/driver/signatures.ts'
@@ -32,7 +33,6 @@ import {
 import type { PbftEvent, PbftState } from '../src/pbft/state.ts'
 import { startPbft, step } from '../src/pbft/step.ts'
 import { proposalBlock } from '../src/sealer/proposal-block.ts'
-import { headerOf } from './header.ts'
 
 /** RLP as values. `sequence` is a byte string that consists of further items. */
 type Tree = Uint8Array | bigint | readonly Tree[] | { readonly sequence: readonly Tree[] }

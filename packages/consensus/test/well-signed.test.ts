@@ -1,4 +1,5 @@
 import { EMPTY_BYTES } from '@bcos-ts/common/internal'
+import { standardSuite as suite } from '@bcos-ts/fixtures/crypto/fast-suites'
 import {
   decodeTransaction,
   encodeSigned,
@@ -6,7 +7,6 @@ import {
   type Transaction,
 } from '@bcos-ts/protocol/internal'
 import { expect, it } from 'vitest'
-import { standardSuite as suite } from '../../crypto/test/fast-suites.ts'
 import { countWellSigned } from '../src/driver/transactions.ts'
 
 const keys = suite.keyPair(new Uint8Array(32).fill(7))

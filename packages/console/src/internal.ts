@@ -4,3 +4,8 @@
  */
 export * from './index.ts'
 export type { ConsoleOptions } from './program.ts'
+export { openConnection } from './connection.ts'
+export { ContractFolder } from './contract-folder.ts'
+export { Interpreter } from './interpreter.ts'
+export { runScript } from './script.ts'
+export { Session } from './session.ts'

@@ -1,5 +1,5 @@
 import { concatBytes } from '@bcos-ts/common'
-import { compare } from '../../common/test/compare.ts'
+import { compare } from '@bcos-ts/fixtures/common/compare'
 import { sha256 } from '../src/index.ts'
 import { createNodeSuites } from '../src/node/index.ts'
 import { nativeEcdsa } from '../src/node/native-ecdsa.ts'

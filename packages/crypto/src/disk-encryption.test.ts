@@ -1,6 +1,6 @@
 import { fromHex, toHex, utf8 } from '@bcos-ts/common'
+import vectors from '@bcos-ts/fixtures/crypto/vectors/disk-encryption.json' with { type: 'json' }
 import { describe, expect, it } from 'vitest'
-import vectors from '../vectors/disk-encryption.json' with { type: 'json' }
 import {
   createDiskCipher,
   decryptDataKey,

@@ -1,6 +1,13 @@
 // @module-tag system
 import { spawnSync } from 'node:child_process'
 import { fromHex, utf8 } from '@bcos-ts/common'
+import {
+  createSoftToken,
+  HAS_OPENSC,
+  SOFTHSM,
+  SOFTHSM_HINT,
+  type SoftToken,
+} from '@bcos-ts/fixtures/crypto/soft-token'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { describeSigner } from '../src/compliance.ts'
 import { ecKeyPair } from '../src/key-file/ec-key.ts'
@@ -8,7 +15,6 @@ import { privateKeyToPem } from '../src/key-file/index.ts'
 import { openPkcs11Signer, type Pkcs11Signer } from '../src/pkcs11/index.ts'
 import { readPkcs11Uri } from '../src/pkcs11/uri.ts'
 import { standardSuite } from '../src/standard.ts'
-import { createSoftToken, HAS_OPENSC, SOFTHSM, SOFTHSM_HINT, type SoftToken } from './soft-token.ts'
 
 const ALICE = ecKeyPair('secp256k1', fromHex('11'.repeat(32)))
 const BOB = ecKeyPair('secp256k1', fromHex('22'.repeat(32)))

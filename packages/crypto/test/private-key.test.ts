@@ -1,11 +1,16 @@
 import { createECDH } from 'node:crypto'
+import {
+  createSoftToken,
+  HAS_OPENSC,
+  SOFTHSM,
+  type SoftToken,
+} from '@bcos-ts/fixtures/crypto/soft-token'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { issueChainCa, issueLeaf, verifyChain } from '../src/certificate/index.ts'
 import { guomiSuite, standardSuite } from '../src/index.ts'
 import { type EcKeyPair, generateNodeKey, privateKeyToPem } from '../src/key-file/index.ts'
 import { opensslSm2Multiplier } from '../src/node/index.ts'
 import { openPrivateKey, sharedSecretOf } from '../src/pkcs11/index.ts'
-import { createSoftToken, HAS_OPENSC, SOFTHSM, type SoftToken } from './soft-token.ts'
 
 const DIGEST = new Uint8Array(32).fill(7)
 

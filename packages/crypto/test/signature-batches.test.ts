@@ -1,6 +1,7 @@
 // @module-tag system
 import { concatBytes } from '@bcos-ts/common'
 import { eventually } from '@bcos-ts/common/internal/testing'
+import { fileOf } from '@bcos-ts/fixtures/packages'
 import { afterEach, describe, expect, it, onTestFinished, vi } from 'vitest'
 import { type BatchSuite, guomiSuite, type SignatureBatches, standardSuite } from '../src/index.ts'
 import { MEASUREMENTS } from '../src/node/batches/sharing.ts'
@@ -168,7 +169,7 @@ describe('threads', () => {
     onTestFinished(() => void vi.unstubAllEnvs())
     const slow = `
       import { threadId } from 'node:worker_threads'
-      import { serveThread } from '${new URL('../../common/dist/threads.js', import.meta.url).href}'
+      import { serveThread } from '${fileOf('common', 'dist/threads.js').href}'
       const compute = () => ({ valid: Uint8Array.of(1, 1), addresses: [threadId], spentMs: 60_000 })
       await serveThread(() => ({ compute }))`
     const file = new URL(`data:text/javascript,${encodeURIComponent(slow)}`)
@@ -186,7 +187,7 @@ describe('threads', () => {
 
   it('may die at work: this one takes over', async () => {
     const dying = `
-      import { serveThread } from '${new URL('../../common/dist/threads.js', import.meta.url).href}'
+      import { serveThread } from '${fileOf('common', 'dist/threads.js').href}'
       await serveThread(() => ({ compute: () => process.exit(1) }))`
     const suite = native.standard
     const batches = await threaded(suite, {

@@ -2,10 +2,15 @@
 import { execFileSync, spawnSync } from 'node:child_process'
 import { rmSync, statSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
+import {
+  createSoftToken,
+  HAS_OPENSC,
+  SOFTHSM,
+  type SoftToken,
+} from '@bcos-ts/fixtures/crypto/soft-token'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
 import { standardSuite } from '../src/index.ts'
 import { openPrivateKey } from '../src/pkcs11/index.ts'
-import { createSoftToken, HAS_OPENSC, SOFTHSM, type SoftToken } from './soft-token.ts'
 
 const DIGEST = new Uint8Array(32).fill(7)
 const ENTRY = new URL('../dist/pkcs11/index.js', import.meta.url).href

@@ -1,5 +1,6 @@
 // @module-tag system
 import { bigIntToBytes, bytesToBigInt, concatBytes } from '@bcos-ts/common'
+import { guomiSuite, standardSuite } from '@bcos-ts/fixtures/crypto/fast-suites'
 import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { type CryptoSuite, portableEcdsa, portableSm2 } from '../src/index.ts'
@@ -10,7 +11,6 @@ import { SM2_ORDER, Sm2Point } from '../src/sm2.ts'
 import { SM2_WASM } from '../src/wasm/binaries/sm2.ts'
 import { wasmEcdsa, wasmSm2, wasmSm3 } from '../src/wasm/index.ts'
 import { wasmSource } from '../src/wasm/load.ts'
-import { guomiSuite, standardSuite } from './fast-suites.ts'
 
 // Scalars are chosen so that the short addition formulas meet what they cannot add: equal and opposite points.
 

@@ -1,6 +1,12 @@
 // @module-tag system
 import { toHex } from '@bcos-ts/common'
 import { eventually, until } from '@bcos-ts/common/internal/testing'
+import {
+  type Answered,
+  checkAnswers,
+  hasSchemas,
+  UNLESS_SCHEMAS,
+} from '@bcos-ts/fixtures/rpc/openrpc'
 import type { DevNode } from '@bcos-ts/node'
 import { Client, generateAccount, httpTransport, Tables } from '@bcos-ts/sdk'
 import * as ethers from 'ethers'
@@ -8,7 +14,6 @@ import * as viem from 'viem'
 import { generatePrivateKey, mnemonicToAccount, privateKeyToAccount } from 'viem/accounts'
 import { foundry } from 'viem/chains'
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest'
-import { type Answered, checkAnswers, hasSchemas, UNLESS_SCHEMAS } from '../../rpc/test/openrpc.ts'
 import { startDevChain } from '../src/index.ts'
 
 /**

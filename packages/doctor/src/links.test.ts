@@ -2,8 +2,8 @@ import { mkdirSync, mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { writeLinkAlarms } from '@bcos-ts/shell/internal'
+import { samplesOfMachine } from '@bcos-ts/telemetry/internal'
 import { expect, it, onTestFinished } from 'vitest'
-import { samplesOfMachine } from '../../telemetry/src/metrics/machine-samples.ts'
 import { checkLinks } from './links.ts'
 
 it('shows the alarms of an issuer as findings and as metrics', async () => {

@@ -1,4 +1,4 @@
-import { compare } from '../../common/test/compare.ts'
+import { compare } from '@bcos-ts/fixtures/common/compare'
 import { CASES, type Prepared, prepareOracle, prepareOurs } from './cases.ts'
 
 /** Runs until V8 and the compiler have nothing left to do. */

@@ -1,8 +1,8 @@
 import { EMPTY_BYTES, fromHex, toHex, utf8 } from '@bcos-ts/common/internal'
 import { standardSuite } from '@bcos-ts/crypto'
 import { createInterpreter } from '@bcos-ts/evm-adapter'
+import { Chance } from '@bcos-ts/fixtures/evm-adapter/programs/generator'
 import { afterEach, describe, expect, it, vi } from 'vitest'
-import { Chance } from './programs/generator.ts'
 import { emptyTables, World } from './world.ts'
 
 const CONTRACT = 'aa'.repeat(20)

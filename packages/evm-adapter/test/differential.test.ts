@@ -1,11 +1,11 @@
 // @module-tag long
 import { standardSuite } from '@bcos-ts/crypto'
 import { createInterpreter } from '@bcos-ts/evm-adapter'
+import { Chance, randomContracts } from '@bcos-ts/fixtures/evm-adapter/programs/generator'
 import { Hardfork } from '@ethereumjs/common'
 import { describe, expect, it } from 'vitest'
 import { CONSTANTINOPLE_GAS, constantinopleContracts } from './constantinople.ts'
 import { ETHEREUM_CONTRACTS } from './ethereum-contracts.ts'
-import { Chance, randomContracts } from './programs/generator.ts'
 import { askOracle, type Outcome, type Setting } from './programs/oracle.ts'
 import { callOurs } from './programs/ours.ts'
 

@@ -1,9 +1,9 @@
 import { EMPTY_BYTES, fromHex } from '@bcos-ts/common/internal'
 import { standardSuite } from '@bcos-ts/crypto'
 import { createInterpreter } from '@bcos-ts/evm-adapter'
+import { randomContracts } from '@bcos-ts/fixtures/evm-adapter/programs/generator'
 import type { VirtualMachine } from '@bcos-ts/protocol/ports'
 import { describe, expect, it } from 'vitest'
-import { randomContracts } from './programs/generator.ts'
 import { emptyTables, World } from './world.ts'
 
 const CONTRACTS = ['aa', 'bb', 'cc'].map((byte) => byte.repeat(20))

@@ -8,10 +8,17 @@ import { join } from 'node:path'
 import { performance } from 'node:perf_hooks'
 import { createEntryCipher } from '@bcos-ts/crypto/entry-cipher'
 import { nodeBlockEngines } from '@bcos-ts/crypto/internal/node'
+import {
+  addressOf,
+  busyBlock,
+  LEDGER,
+  START_MS,
+  suite,
+  TOKEN,
+} from '@bcos-ts/fixtures/indexer/made-chain'
 import type { ChainIndex, IndexPage } from '@bcos-ts/protocol/ports'
 import { reportFigures } from '../../../scripts/bench/figures/report.mjs'
 import { createIndexer, indexFolder } from '../src/index.ts'
-import { addressOf, busyBlock, LEDGER, START_MS, suite, TOKEN } from '../test/made-chain.ts'
 
 const print = (line: string): boolean => process.stdout.write(`${line}\n`)
 const ACCOUNTS = 10_000

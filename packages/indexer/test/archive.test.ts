@@ -3,11 +3,7 @@
 import { systemTimers, type Timers, utf8 } from '@bcos-ts/common'
 import { ManualClock, until } from '@bcos-ts/common/internal/testing'
 import { createEntryCipher } from '@bcos-ts/crypto/entry-cipher'
-import type { ByteStore, ChainIndex } from '@bcos-ts/protocol/ports'
-import { expect, it, onTestFinished } from 'vitest'
-import type { IndexerInit } from '../src/follower.ts'
-import { createIndexer } from '../src/index.ts'
-import { withAllPages } from './all-pages.ts'
+import { withAllPages } from '@bcos-ts/fixtures/indexer/all-pages'
 import {
   addressOf,
   busyBlock,
@@ -16,7 +12,11 @@ import {
   sourceOf,
   START_MS,
   suite,
-} from './made-chain.ts'
+} from '@bcos-ts/fixtures/indexer/made-chain'
+import type { ByteStore, ChainIndex } from '@bcos-ts/protocol/ports'
+import { expect, it, onTestFinished } from 'vitest'
+import type { IndexerInit } from '../src/follower.ts'
+import { createIndexer } from '../src/index.ts'
 
 const timers: Timers = { after: (ms, run) => systemTimers.after(ms / 100, run) }
 /** Two full volumes of transactions and of events, and then small blocks. */

@@ -1,8 +1,5 @@
 import { concatBytes, EMPTY_BYTES, fromHex, utf8 } from '@bcos-ts/common/internal'
-import { type AbiItem, encodeAbi, selectorOf } from '@bcos-ts/protocol/abi'
-import { ZERO_ADDRESS } from '@bcos-ts/protocol/internal'
-import { expect, it, onTestFinished } from 'vitest'
-import { withAllPages } from './all-pages.ts'
+import { withAllPages } from '@bcos-ts/fixtures/indexer/all-pages'
 import {
   addressOf,
   blockOf,
@@ -17,7 +14,10 @@ import {
   transferLog,
   word,
   wordOf,
-} from './made-chain.ts'
+} from '@bcos-ts/fixtures/indexer/made-chain'
+import { type AbiItem, encodeAbi, selectorOf } from '@bcos-ts/protocol/abi'
+import { ZERO_ADDRESS } from '@bcos-ts/protocol/internal'
+import { expect, it, onTestFinished } from 'vitest'
 
 const [alice, bob, mallory] = [addressOf(1), addressOf(2), addressOf(3)]
 const CNS = '1004'.padStart(40, '0')

@@ -8,14 +8,20 @@ import {
   utf8,
 } from '@bcos-ts/common'
 import { eventually, ManualClock } from '@bcos-ts/common/internal/testing'
+import { withAllPages } from '@bcos-ts/fixtures/indexer/all-pages'
+import {
+  busyBlock,
+  indexOf,
+  memoryPlace,
+  sourceOf,
+  suite,
+} from '@bcos-ts/fixtures/indexer/made-chain'
 import type { ByteStore } from '@bcos-ts/protocol/ports'
 import { checkedStore } from '@bcos-ts/storage-crud/bytes'
 import { expect, it, onTestFinished, vi } from 'vitest'
 import type { SourceBlock } from '../src/block-source.ts'
 import type { IndexerInit } from '../src/follower.ts'
 import { createIndexer } from '../src/index.ts'
-import { withAllPages } from './all-pages.ts'
-import { busyBlock, indexOf, memoryPlace, sourceOf, suite } from './made-chain.ts'
 
 const blocksOf = (count: number, size = 50): SourceBlock[] =>
   Array.from({ length: count }, (_, at) => busyBlock(at + 1, size, 300))

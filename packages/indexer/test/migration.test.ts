@@ -4,12 +4,19 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { fromHex, utf8 } from '@bcos-ts/common'
 import { createEntryCipher } from '@bcos-ts/crypto/entry-cipher'
+import { withAllPages } from '@bcos-ts/fixtures/indexer/all-pages'
+import {
+  addressOf,
+  blockOf,
+  indexOf,
+  suite,
+  TOKEN,
+  transferLog,
+} from '@bcos-ts/fixtures/indexer/made-chain'
 import { ZERO_ADDRESS } from '@bcos-ts/protocol/internal'
 import { createLevelByteStore } from '@bcos-ts/storage-crud/bytes'
 import { expect, it, onTestFinished } from 'vitest'
 import { indexFolder } from '../src/index.ts'
-import { withAllPages } from './all-pages.ts'
-import { addressOf, blockOf, indexOf, suite, TOKEN, transferLog } from './made-chain.ts'
 
 const ENTRIES: Record<string, Record<string, string>> = JSON.parse(
   readFileSync(new URL('vectors/index-format-1.json', import.meta.url), 'utf8'),

@@ -1,9 +1,16 @@
 import { bytesToBigInt, toHex } from '@bcos-ts/common'
+import {
+  addressOf,
+  busyBlock,
+  indexOf,
+  LEDGER,
+  START_MS,
+  TOKEN,
+} from '@bcos-ts/fixtures/indexer/made-chain'
 import { decodeAbi } from '@bcos-ts/protocol/abi'
 import type { IndexPage, PageFilter } from '@bcos-ts/protocol/ports'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import type { Indexer } from '../src/indexer.ts'
-import { addressOf, busyBlock, indexOf, LEDGER, START_MS, TOKEN } from './made-chain.ts'
 
 /** More than one volume of transactions and of events. */
 const blocks = Array.from({ length: 71 }, (_, at) => busyBlock(at + 1, 500, 300))

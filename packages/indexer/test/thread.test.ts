@@ -3,10 +3,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { createLogger, systemTimers } from '@bcos-ts/common'
 import { until } from '@bcos-ts/common/internal/testing'
-import { expect, it, onTestFinished } from 'vitest'
-import { createThreadedIndexer } from '../src/index.ts'
-import type { Indexer } from '../src/indexer.ts'
-import { withAllPages } from './all-pages.ts'
+import { withAllPages } from '@bcos-ts/fixtures/indexer/all-pages'
 import {
   addressOf,
   blockOf,
@@ -16,16 +13,18 @@ import {
   LEDGER,
   sourceOf,
   TOKEN,
-} from './made-chain.ts'
+} from '@bcos-ts/fixtures/indexer/made-chain'
+import { fileOf } from '@bcos-ts/fixtures/packages'
+import { expect, it, onTestFinished } from 'vitest'
+import { createThreadedIndexer } from '../src/index.ts'
+import type { Indexer } from '../src/indexer.ts'
 
 /** Threads run the built code. */
-const built = (name: string): string => new URL(`../../${name}.js`, import.meta.url).href
-
 /** It ends at a query for the address `end`. */
 const PROGRAM = `
-  import { serveThread } from '${built('common/dist/threads')}'
-  import { standardSuite as suite } from '${built('crypto/dist/index')}'
-  import { indexFolder, serveIndexThread } from '${built('indexer/dist/internal')}'
+  import { serveThread } from '${fileOf('common', 'dist/threads.js').href}'
+  import { standardSuite as suite } from '${fileOf('crypto', 'dist/index.js').href}'
+  import { indexFolder, serveIndexThread } from '${fileOf('indexer', 'dist/internal.js').href}'
   await serveThread(async (path, owner) => {
     const index = await serveIndexThread({ place: indexFolder(path), suite }, owner)
     return { ...index, address: (filter) => filter.address === 'end' ? process.exit(1) : index.address(filter) }

@@ -1,6 +1,4 @@
-import { createTxPool, type RunningTxPool } from '@bcos-ts/ledger/internal'
-import { Transaction } from '@bcos-ts/protocol'
-import { compare } from '../../common/test/compare.ts'
+import { compare } from '@bcos-ts/fixtures/common/compare'
 import {
   CHAIN_ID,
   GROUP_ID,
@@ -9,7 +7,9 @@ import {
   suite,
   testNodes,
   transaction,
-} from '../test/chain-kit.ts'
+} from '@bcos-ts/fixtures/ledger/chain-kit'
+import { createTxPool, type RunningTxPool } from '@bcos-ts/ledger/internal'
+import { Transaction } from '@bcos-ts/protocol'
 import { World } from '../test/world.ts'
 
 const nodes = testNodes(1)

@@ -1,6 +1,15 @@
 // @module-tag system
 import { fromHex, toHex } from '@bcos-ts/common'
 import {
+  GROUP_ID,
+  membershipChange,
+  suite,
+  testNodes,
+  transaction,
+} from '@bcos-ts/fixtures/ledger/chain-kit'
+import { SimHub } from '@bcos-ts/fixtures/ledger/sim-network'
+import { headOf, heightOf, SimGroup, type SimNode } from '@bcos-ts/fixtures/ledger/sim-node'
+import {
   decodeSyncPacket,
   encodeSyncPacket,
   type NodeStatus,
@@ -11,9 +20,6 @@ import { type P2pMessage, protocolIdOf } from '@bcos-ts/protocol/ports'
 import { createMemoryStorage } from '@bcos-ts/storage-crud'
 import { DatabaseUnavailableError } from '@bcos-ts/storage-crud/internal'
 import { beforeEach, describe, expect, it } from 'vitest'
-import { GROUP_ID, membershipChange, suite, testNodes, transaction } from './chain-kit.ts'
-import { SimHub } from './sim-network.ts'
-import { headOf, heightOf, SimGroup, type SimNode } from './sim-node.ts'
 import { World } from './world.ts'
 
 const PROTOCOL = protocolIdOf(GROUP_ID, 9)

@@ -1,5 +1,5 @@
+import { openTestChain, propose, sign, testNodes } from '@bcos-ts/fixtures/ledger/chain-kit'
 import { describe, expect, it } from 'vitest'
-import { openTestChain, propose, sign, testNodes } from './chain-kit.ts'
 
 const nodes = testNodes(1)
 

@@ -1,5 +1,3 @@
-import { createTxPool } from '@bcos-ts/ledger'
-import { describeBlockStore, describeTxPool } from '@bcos-ts/testing/compliance'
 import {
   CHAIN_ID,
   GROUP_ID,
@@ -9,7 +7,9 @@ import {
   suite,
   testNodes,
   transaction,
-} from './chain-kit.ts'
+} from '@bcos-ts/fixtures/ledger/chain-kit'
+import { createTxPool } from '@bcos-ts/ledger'
+import { describeBlockStore, describeTxPool } from '@bcos-ts/testing/compliance'
 import { World } from './world.ts'
 
 const nodes = testNodes(1)

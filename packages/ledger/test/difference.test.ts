@@ -1,4 +1,20 @@
 import { toHex } from '@bcos-ts/common'
+import {
+  GROUP_ID,
+  membershipChange,
+  propose,
+  sign,
+  testNodes,
+  transaction,
+} from '@bcos-ts/fixtures/ledger/chain-kit'
+import { SimHub } from '@bcos-ts/fixtures/ledger/sim-network'
+import {
+  headOf,
+  heightOf,
+  SimGroup,
+  type SimNode,
+  type SimNodeInit,
+} from '@bcos-ts/fixtures/ledger/sim-node'
 import { decodeSyncPacket, encodeSyncPacket, type SyncPacket } from '@bcos-ts/ledger/internal'
 import type { Block, NodeId } from '@bcos-ts/protocol'
 import {
@@ -7,9 +23,6 @@ import {
   protocolIdOf,
 } from '@bcos-ts/protocol/internal/ports'
 import { beforeEach, describe, expect, it } from 'vitest'
-import { GROUP_ID, membershipChange, propose, sign, testNodes, transaction } from './chain-kit.ts'
-import { SimHub } from './sim-network.ts'
-import { headOf, heightOf, SimGroup, type SimNode, type SimNodeInit } from './sim-node.ts'
 import { World } from './world.ts'
 
 /** The block that the altered node executes otherwise, and the node id that it is about. */

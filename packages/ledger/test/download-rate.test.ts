@@ -1,13 +1,13 @@
 // @module-tag long
 import { sleep } from '@bcos-ts/common/internal'
+import { testNodes, transaction } from '@bcos-ts/fixtures/ledger/chain-kit'
+import { SimHub, type Wires } from '@bcos-ts/fixtures/ledger/sim-network'
+import { heightOf, SimGroup, type SimNode } from '@bcos-ts/fixtures/ledger/sim-node'
 import { decodeSyncPacket, encodeSyncPacket } from '@bcos-ts/ledger/internal'
 import type { NodeId } from '@bcos-ts/protocol'
 import type { TableStorage } from '@bcos-ts/protocol/ports'
 import { createMemoryStorage } from '@bcos-ts/storage-crud'
 import { describe, expect, it } from 'vitest'
-import { testNodes, transaction } from './chain-kit.ts'
-import { SimHub, type Wires } from './sim-network.ts'
-import { heightOf, SimGroup, type SimNode } from './sim-node.ts'
 import { World } from './world.ts'
 
 const BYTES_PER_MS_AT_10_MBIT = 1250

@@ -1,10 +1,10 @@
 /** The newest block of an idle chain, at a node that hears only one sealer of four. */
 import { equalBytes, toHex } from '@bcos-ts/common'
+import { type TestChain, testEngine, testNodes } from '@bcos-ts/fixtures/ledger/chain-kit'
+import { SimHub } from '@bcos-ts/fixtures/ledger/sim-network'
+import { heightOf, SimGroup, type SimNodeInit } from '@bcos-ts/fixtures/ledger/sim-node'
 import { DEFAULT_RULES, withHiddenTransfers } from '@bcos-ts/protocol/internal'
 import { expect, it } from 'vitest'
-import { type TestChain, testEngine, testNodes } from './chain-kit.ts'
-import { SimHub } from './sim-network.ts'
-import { heightOf, SimGroup, type SimNodeInit } from './sim-node.ts'
 import { World } from './world.ts'
 
 type Deciding = NonNullable<SimNodeInit['deciding']>

@@ -1,5 +1,15 @@
 import { toHex } from '@bcos-ts/common'
 import { inlineSignatureBatches } from '@bcos-ts/crypto/internal'
+import { standardSuite } from '@bcos-ts/fixtures/crypto/fast-suites'
+import {
+  GROUP_ID,
+  membershipChange,
+  suite,
+  testNodes,
+  transaction,
+} from '@bcos-ts/fixtures/ledger/chain-kit'
+import { SimHub } from '@bcos-ts/fixtures/ledger/sim-network'
+import { SimGroup, type SimNode, type SimNodeInit } from '@bcos-ts/fixtures/ledger/sim-node'
 import { decodeSyncPacket, encodeSyncPacket, type SyncPacket } from '@bcos-ts/ledger/internal'
 import {
   decodeTransaction,
@@ -12,10 +22,6 @@ import {
 import { type P2pMessage, protocolIdOf } from '@bcos-ts/protocol/ports'
 import * as fc from 'fast-check'
 import { beforeEach, describe, expect, it } from 'vitest'
-import { standardSuite } from '../../crypto/test/fast-suites.ts'
-import { GROUP_ID, membershipChange, suite, testNodes, transaction } from './chain-kit.ts'
-import { SimHub } from './sim-network.ts'
-import { SimGroup, type SimNode, type SimNodeInit } from './sim-node.ts'
 import { World } from './world.ts'
 
 let world: World

@@ -1,16 +1,5 @@
 import { toHex } from '@bcos-ts/common'
 import {
-  createGroup,
-  createSynchronizer,
-  createTxPool,
-  type Group,
-  type GroupInit,
-  GroupStoppedError,
-} from '@bcos-ts/ledger/internal'
-import type { NodeId } from '@bcos-ts/protocol'
-import type { ConsensusEngine, SubmissionOutcome } from '@bcos-ts/protocol/internal/ports'
-import { beforeEach, describe, expect, it } from 'vitest'
-import {
   CHAIN_ID,
   GROUP_ID,
   membershipChange,
@@ -23,9 +12,20 @@ import {
   type TestNode,
   testNodes,
   transaction,
-} from './chain-kit.ts'
-import { SimHub } from './sim-network.ts'
-import { SimGroup } from './sim-node.ts'
+} from '@bcos-ts/fixtures/ledger/chain-kit'
+import { SimHub } from '@bcos-ts/fixtures/ledger/sim-network'
+import { SimGroup } from '@bcos-ts/fixtures/ledger/sim-node'
+import {
+  createGroup,
+  createSynchronizer,
+  createTxPool,
+  type Group,
+  type GroupInit,
+  GroupStoppedError,
+} from '@bcos-ts/ledger/internal'
+import type { NodeId } from '@bcos-ts/protocol'
+import type { ConsensusEngine, SubmissionOutcome } from '@bcos-ts/protocol/internal/ports'
+import { beforeEach, describe, expect, it } from 'vitest'
 import { World } from './world.ts'
 
 const nodes = testNodes(4)

@@ -1,14 +1,20 @@
 /**
  * A fresh node far behind four peers, one of whom lies and one of whom withholds, while links are cut and nodes are
- * started anew. For a test of fitting size, and for the long run of `run-long-sync.ts`.
+ * started anew. For a test of fitting size, and for the long run of `programs/long-sync.ts`.
  */
 import { assert, type Logger } from '@bcos-ts/common'
+import {
+  mine,
+  openTestChain,
+  suite,
+  testNodes,
+  transaction,
+} from '@bcos-ts/fixtures/ledger/chain-kit'
+import { SimHub, type Surroundings } from '@bcos-ts/fixtures/ledger/sim-network'
+import { headOf, heightOf, SimGroup, type SimNode } from '@bcos-ts/fixtures/ledger/sim-node'
 import { decodeSyncPacket, encodeSyncPacket } from '@bcos-ts/ledger/internal'
 import { decodeBlock, encodeBlock, type NodeId } from '@bcos-ts/protocol'
 import type { P2pMessage, TableStorage } from '@bcos-ts/protocol/ports'
-import { mine, openTestChain, suite, testNodes, transaction } from './chain-kit.ts'
-import { SimHub, type Surroundings } from './sim-network.ts'
-import { headOf, heightOf, SimGroup, type SimNode } from './sim-node.ts'
 
 const PEERS = 4
 const LATE = 4

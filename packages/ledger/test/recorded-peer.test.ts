@@ -1,5 +1,13 @@
 import { fromHex, toHex } from '@bcos-ts/common'
 import {
+  CHAIN_ID,
+  GROUP_ID,
+  openChain,
+  suite,
+  testEngine,
+} from '@bcos-ts/fixtures/ledger/chain-kit'
+import { SimHub } from '@bcos-ts/fixtures/ledger/sim-network'
+import {
   createBlockCommitter,
   createSynchronizer,
   createTxPool,
@@ -8,8 +16,6 @@ import {
 import type { NodeId } from '@bcos-ts/protocol'
 import { protocolIdOf } from '@bcos-ts/protocol/ports'
 import { expect, it } from 'vitest'
-import { CHAIN_ID, GROUP_ID, openChain, suite, testEngine } from './chain-kit.ts'
-import { SimHub } from './sim-network.ts'
 import { readVectors } from './vectors.ts'
 import { World } from './world.ts'
 

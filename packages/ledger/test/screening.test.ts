@@ -1,13 +1,24 @@
 /** Screening at a node that lacks a block or a contract (protocol/shares §8). */
 import { assert, fromHex } from '@bcos-ts/common'
+import { executeWithinLimit } from '@bcos-ts/consensus/internal'
+import {
+  GROUP_ID,
+  membershipChange,
+  propose,
+  testNodes,
+  transaction,
+} from '@bcos-ts/fixtures/ledger/chain-kit'
+import { SimHub } from '@bcos-ts/fixtures/ledger/sim-network'
+import {
+  heightOf,
+  SimGroup,
+  type SimNode,
+  type SimNodeInit,
+} from '@bcos-ts/fixtures/ledger/sim-node'
 import { decodeSyncPacket, encodeSyncPacket, type SyncPacket } from '@bcos-ts/ledger/internal'
 import type { NodeId, Transaction } from '@bcos-ts/protocol'
 import { type P2pMessage, protocolIdOf } from '@bcos-ts/protocol/ports'
 import { describe, expect, it } from 'vitest'
-import { executeWithinLimit } from '../../consensus/src/sealer/work-limit.ts'
-import { GROUP_ID, membershipChange, propose, testNodes, transaction } from './chain-kit.ts'
-import { SimHub } from './sim-network.ts'
-import { heightOf, SimGroup, type SimNode, type SimNodeInit } from './sim-node.ts'
 import { World } from './world.ts'
 
 /** Calls a native contract without data. */

@@ -1,11 +1,17 @@
 /** A member changes each part of the headers and blocks that lead to a snapshot. A new node learns the true sealers, or refuses. */
 import { toHex } from '@bcos-ts/common'
+import { keepsFields, uncoveredAlterations } from '@bcos-ts/fixtures/common/alterations'
+import {
+  membershipChange,
+  mine,
+  openTestChain,
+  suite,
+  testNodes,
+} from '@bcos-ts/fixtures/ledger/chain-kit'
 import { type Block, encodeHeader, hashHeader } from '@bcos-ts/protocol/internal'
 import { expect, it } from 'vitest'
-import { keepsFields, uncoveredAlterations } from '../../common/test/alterations.ts'
 import { assertSigned } from '../src/chain/sealer-check.ts'
 import { encodeHeaderPiece, HeaderChain } from '../src/sync/snapshot/header-chain.ts'
-import { membershipChange, mine, openTestChain, suite, testNodes } from './chain-kit.ts'
 
 it('takes no changed header or list of sealers, whichever last hash the member names', async () => {
   const nodes = testNodes(5)

@@ -2,6 +2,9 @@
 /** What nodes of this implementation tell each other of who signed, and what becomes of lies. */
 import { concatBytes, fromHex, toHex } from '@bcos-ts/common'
 import { type BatchSuite, inlineSignatureBatches, standardSuite } from '@bcos-ts/crypto/internal'
+import { GROUP_ID, suite, testNodes, transaction } from '@bcos-ts/fixtures/ledger/chain-kit'
+import { SimHub } from '@bcos-ts/fixtures/ledger/sim-network'
+import { SimGroup, type SimNode, type SimNodeInit } from '@bcos-ts/fixtures/ledger/sim-node'
 import { decodeSyncPacket, encodeSyncPacket, type SyncPacket } from '@bcos-ts/ledger/internal'
 import {
   decodeTransaction,
@@ -13,9 +16,6 @@ import {
 } from '@bcos-ts/protocol/internal'
 import { type P2pMessage, protocolIdOf } from '@bcos-ts/protocol/ports'
 import { beforeEach, describe, expect, it } from 'vitest'
-import { GROUP_ID, suite, testNodes, transaction } from './chain-kit.ts'
-import { SimHub } from './sim-network.ts'
-import { SimGroup, type SimNode, type SimNodeInit } from './sim-node.ts'
 import { World } from './world.ts'
 
 /** What a node has done for signatures: single recoveries, and the sizes of its batches. */

@@ -1,4 +1,12 @@
 import { fromHex, toHex } from '@bcos-ts/common'
+import { guomiSuite, standardSuite } from '@bcos-ts/fixtures/crypto/fast-suites'
+import {
+  type LightCase,
+  lightCases,
+  randomCases,
+  signaturesOf,
+} from '@bcos-ts/fixtures/light-client/cases'
+import vectors from '@bcos-ts/fixtures/light-client/vectors/light-client.json' with { type: 'json' }
 import {
   type BlockHeader,
   type BlockSignature,
@@ -12,7 +20,6 @@ import {
 } from '@bcos-ts/protocol/internal'
 import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { guomiSuite, standardSuite } from '../../crypto/test/fast-suites.ts'
 import {
   ChainFollower,
   isIncluded,
@@ -21,8 +28,6 @@ import {
   step,
   trustedBlock,
 } from '../src/index.ts'
-import vectors from '../vectors/light-client.json' with { type: 'json' }
-import { type LightCase, lightCases, randomCases, signaturesOf } from './cases.ts'
 
 type ChangeOf<T> = T extends fc.Arbitrary<infer TValue> ? TValue : never
 

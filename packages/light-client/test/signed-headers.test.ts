@@ -1,11 +1,11 @@
 /** A source changes each part of its headers, signatures and proofs in turn. The client learns the honest facts, or refuses. */
 import { concatBytes, fromHex } from '@bcos-ts/common'
+import { keepsFields, uncoveredAlterations } from '@bcos-ts/fixtures/common/alterations'
+import { guomiSuite, standardSuite } from '@bcos-ts/fixtures/crypto/fast-suites'
+import { largeCase, signaturesOf } from '@bcos-ts/fixtures/light-client/cases'
 import { decodeHeader, decodeList, merkleLeaf, merkleProof, merkleRoot } from '@bcos-ts/protocol'
 import { describe, expect, it } from 'vitest'
-import { keepsFields, uncoveredAlterations } from '../../common/test/alterations.ts'
-import { guomiSuite, standardSuite } from '../../crypto/test/fast-suites.ts'
 import { isIncluded, step } from '../src/index.ts'
-import { largeCase, signaturesOf } from './cases.ts'
 
 /** A decoder returns neither unknown fields nor other spellings of a node id. */
 const isDecodable = (name: string): boolean =>

@@ -1,8 +1,8 @@
 import { once } from 'node:events'
 import type { AddressInfo } from 'node:net'
 import { connect, createServer } from 'node:tls'
+import { compare } from '@bcos-ts/fixtures/common/compare'
 import { createAuthority, issueIdentity, startPeer } from '@bcos-ts/network/peer'
-import { compare } from '../../common/test/compare.ts'
 
 /** Sends a message `count` times, and resolves when all have arrived. Both ends share one thread. */
 type Burst = (message: Uint8Array, count: number) => Promise<void>

@@ -1,3 +1,7 @@
+import { benchChain, suite } from '@bcos-ts/fixtures/node/bench-chain'
+import { addUsers, transferMaker } from '@bcos-ts/fixtures/node/transfers'
+import { Cluster } from '@bcos-ts/fixtures/storage-mongodb/cluster'
+import { addressAt, openStorage } from '@bcos-ts/fixtures/storage-mongodb/databases'
 /**
  * How the time of a native transfer grows with the rows of its table in a database server: executor, storage and server,
  * on one machine, without signatures.
@@ -6,16 +10,16 @@
  */
 import type { TableStorage } from '@bcos-ts/protocol/ports'
 import { cachedStorage, RowPrefetcher } from '@bcos-ts/storage-crud/internal'
+import {
+  createConnection,
+  headIdOf,
+  type KeyDocument,
+  ROWS,
+} from '@bcos-ts/storage-mongodb/internal'
 import { createSqlStorage } from '@bcos-ts/storage-sql'
 import { type DatabaseSystem, startDatabaseServer } from '@bcos-ts/testing/servers'
-import { createConnection } from '../../storage-mongodb/src/connection.ts'
-import { headIdOf, type KeyDocument, ROWS } from '../../storage-mongodb/src/documents.ts'
-import { Cluster } from '../../storage-mongodb/test/cluster.ts'
-import { addressAt, openStorage } from '../../storage-mongodb/test/databases.ts'
 import { mysqlDialect } from '../../storage-sql/src/mysql-dialect.ts'
 import { postgresDialect } from '../../storage-sql/src/postgres-dialect.ts'
-import { benchChain, suite } from './chain.ts'
-import { addUsers, transferMaker } from './transfers.ts'
 
 const write = (line: string): void => void process.stdout.write(`${line}\n`)
 

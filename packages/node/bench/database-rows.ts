@@ -7,13 +7,17 @@
 import { createHash } from 'node:crypto'
 import { readFileSync } from 'node:fs'
 import { standardSuite } from '@bcos-ts/crypto'
+import { ROWS, TRANSACTIONS } from '@bcos-ts/indexer/internal'
 import { SystemTableName } from '@bcos-ts/protocol/internal'
 import type { ReportTable, ReportValue, RowsOfKey } from '@bcos-ts/protocol/internal/ports'
 import { createBlockTables } from '@bcos-ts/storage-crud'
-import { createSqlStorage, type SqlStorage, sqlReports } from '@bcos-ts/storage-sql/internal'
+import {
+  createSqlStorage,
+  loadDialect,
+  sqlReports,
+  type SqlStorage,
+} from '@bcos-ts/storage-sql/internal'
 import { type DatabaseSystem, startDatabaseServer } from '@bcos-ts/testing/servers'
-import { ROWS, TRANSACTIONS } from '../../indexer/src/reports/tables.ts'
-import { loadDialect } from '../../storage-sql/src/load-dialect.ts'
 
 const SERVERS = [
   { name: 'postgres', system: 'postgres', release: undefined },

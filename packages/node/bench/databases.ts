@@ -7,6 +7,8 @@
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
+import { type BenchChain, benchChain, suite } from '@bcos-ts/fixtures/node/bench-chain'
+import { addUsers, transferMaker } from '@bcos-ts/fixtures/node/transfers'
 import {
   cachedStorage,
   type CachedTableStorage,
@@ -16,8 +18,6 @@ import { createLevelStorage } from '@bcos-ts/storage-crud/level'
 import { createMysqlStorage } from '@bcos-ts/storage-sql/mysql'
 import { createPostgresStorage } from '@bcos-ts/storage-sql/postgres'
 import { type DatabaseServer, startDatabaseServer } from '@bcos-ts/testing/servers'
-import { type BenchChain, benchChain, suite } from './chain.ts'
-import { addUsers, transferMaker } from './transfers.ts'
 
 const write = (line: string): void => void process.stdout.write(`${line}\n`)
 

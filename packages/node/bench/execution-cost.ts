@@ -8,12 +8,12 @@
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
+import { benchChain, suite } from '@bcos-ts/fixtures/node/bench-chain'
+import { serialWorkloads, type Workload } from '@bcos-ts/fixtures/node/workloads'
 import { cachedStorage } from '@bcos-ts/storage-crud'
 import { withHistory } from '@bcos-ts/storage-crud/history'
 import { createLevelStorage } from '@bcos-ts/storage-crud/level'
 import { reportFigures } from '../../../scripts/bench/figures/report.mjs'
-import { benchChain, suite } from './chain.ts'
-import { serialWorkloads, type Workload } from './workloads.ts'
 
 const write = (line: string): void => void process.stdout.write(`${line}\n`)
 

@@ -9,12 +9,12 @@ import { randomBytes } from 'node:crypto'
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
+import { type BenchChain, benchChain } from '@bcos-ts/fixtures/node/bench-chain'
+import { addUsers, type Transfer, transferMaker } from '@bcos-ts/fixtures/node/transfers'
 import { SystemTableName } from '@bcos-ts/protocol/internal'
 import type { WriteBatch } from '@bcos-ts/protocol/ports'
 import { cachedStorage } from '@bcos-ts/storage-crud'
 import { createLevelStorage } from '@bcos-ts/storage-crud/level'
-import { type BenchChain, benchChain } from './chain.ts'
-import { addUsers, type Transfer, transferMaker } from './transfers.ts'
 
 const write = (line: string): void => void process.stdout.write(`${line}\n`)
 const status = (text: string): void => void process.stderr.write(`\r\u001b[K${text}`)

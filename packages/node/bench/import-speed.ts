@@ -26,6 +26,9 @@ import {
 import { importFormerNode } from '@bcos-ts/chain-data'
 import { assert, equalBytes } from '@bcos-ts/common'
 import { createNodeSuites, createSignatureBatches } from '@bcos-ts/crypto/node'
+import { entryOf } from '@bcos-ts/fixtures/chain-data/former-files'
+import { benchChain } from '@bcos-ts/fixtures/node/bench-chain'
+import { addUsers, transferMaker } from '@bcos-ts/fixtures/node/transfers'
 import { openBlockStore } from '@bcos-ts/ledger'
 import { chainContracts, openChain } from '@bcos-ts/node'
 import { GENESIS_DEFAULTS, recoverSenders } from '@bcos-ts/protocol/internal'
@@ -34,9 +37,6 @@ import { cachedStorage } from '@bcos-ts/storage-crud'
 import { createLevelByteStore } from '@bcos-ts/storage-crud/bytes'
 import { createLevelStorage } from '@bcos-ts/storage-crud/level'
 import { reportFigures } from '../../../scripts/bench/figures/report.mjs'
-import { entryOf } from '../../chain-data/test/former-files.ts'
-import { benchChain } from './chain.ts'
-import { addUsers, transferMaker } from './transfers.ts'
 
 const BLOCK = 1000
 const genesis = { ...GENESIS_DEFAULTS, groupId: 1, sealers: ['ab'.repeat(64)], epochSealerCount: 1 }

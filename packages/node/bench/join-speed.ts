@@ -13,7 +13,6 @@ import { join } from 'node:path'
 import { argv, stdout } from 'node:process'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { createLogger, systemClock } from '@bcos-ts/common'
-import { createLevelStorage } from '@bcos-ts/storage-crud/level'
 import {
   membershipChange,
   mine,
@@ -21,8 +20,9 @@ import {
   propose,
   testNodes,
   transaction,
-} from '../../ledger/test/chain-kit.ts'
-import { newcomer, PEERS, shared, SnapshotGroup } from '../test/snapshot-group.ts'
+} from '@bcos-ts/fixtures/ledger/chain-kit'
+import { createLevelStorage } from '@bcos-ts/storage-crud/level'
+import { newcomer, PEERS, shared, SnapshotGroup } from '../test/storage/snapshot-group.ts'
 
 const blocks = Number(argv[2] ?? '100000')
 const executed = Math.min(blocks, 5000)

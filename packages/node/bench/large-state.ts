@@ -3,11 +3,11 @@ import { randomInt } from 'node:crypto'
 import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { setTimeout } from 'node:timers/promises'
 import { bytesToBigInt } from '@bcos-ts/common'
+import { type BenchChain, suite } from '@bcos-ts/fixtures/node/bench-chain'
+import { compiled } from '@bcos-ts/fixtures/node/solidity'
+import { call } from '@bcos-ts/fixtures/node/workloads'
 import type { Address, Transaction } from '@bcos-ts/protocol'
 import type { RowsOfKey } from '@bcos-ts/protocol/ports'
-import { compiled } from '../test/solidity.ts'
-import { type BenchChain, suite } from './chain.ts'
-import { call } from './workloads.ts'
 
 const SOURCE = `
 pragma solidity ^0.6.10;

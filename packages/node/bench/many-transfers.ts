@@ -9,10 +9,10 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { performance } from 'node:perf_hooks'
 import { assert } from '@bcos-ts/common'
+import { benchChain } from '@bcos-ts/fixtures/node/bench-chain'
+import { addUsers, transferMaker } from '@bcos-ts/fixtures/node/transfers'
 import { cachedStorage } from '@bcos-ts/storage-crud'
 import { createLevelStorage } from '@bcos-ts/storage-crud/level'
-import { benchChain } from './chain.ts'
-import { addUsers, transferMaker } from './transfers.ts'
 
 const write = (line: string): void => void process.stdout.write(`${line}\n`)
 

@@ -9,8 +9,16 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { performance } from 'node:perf_hooks'
 import { setFlagsFromString } from 'node:v8'
+import {
+  HEAP_GROWTH,
+  LESS_INLINING,
+  STAY_YOUNG,
+  YOUNG_ALONE,
+} from '@bcos-ts/chain-builder/internal/process-options'
 import { silentLogger, systemTimers } from '@bcos-ts/common'
 import { createNodeSuites } from '@bcos-ts/crypto/node'
+import { type BenchChain, benchChain } from '@bcos-ts/fixtures/node/bench-chain'
+import { parallelWorkloads, type Workload } from '@bcos-ts/fixtures/node/workloads'
 import { chainContracts } from '@bcos-ts/node'
 import type { Block, Transaction } from '@bcos-ts/protocol'
 import { forwarding } from '@bcos-ts/protocol/internal/parts'
@@ -18,14 +26,6 @@ import type { BlockExecutor } from '@bcos-ts/protocol/ports'
 import { cachedStorage } from '@bcos-ts/storage-crud'
 import { createLevelStorage } from '@bcos-ts/storage-crud/level'
 import { createThreadLanes } from '@bcos-ts/workers'
-import {
-  HEAP_GROWTH,
-  LESS_INLINING,
-  STAY_YOUNG,
-  YOUNG_ALONE,
-} from '../../chain-builder/src/process-options.ts'
-import { type BenchChain, benchChain } from './chain.ts'
-import { parallelWorkloads, type Workload } from './workloads.ts'
 
 const write = (line: string): void => void process.stdout.write(`${line}\n`)
 

@@ -1,5 +1,7 @@
 /** Payments between random accounts. Their signatures are placeholders. */
 import { concatBytes, EMPTY_BYTES, fromHex } from '@bcos-ts/common/internal'
+import { type BenchChain, suite } from '@bcos-ts/fixtures/node/bench-chain'
+import { call, codeOf, DAG_TRANSFER } from '@bcos-ts/fixtures/node/workloads'
 import {
   type Address,
   encodeBytes,
@@ -11,8 +13,6 @@ import {
   Transaction,
 } from '@bcos-ts/protocol/internal'
 import { BALANCES_ADDRESS, EthereumTransaction } from '@bcos-ts/protocol/internal/ethereum'
-import { type BenchChain, suite } from './chain.ts'
-import { call, codeOf, DAG_TRANSFER } from './workloads.ts'
 
 export interface Payments {
   readonly name: string

@@ -7,6 +7,7 @@
 import { bigIntToBytes, concatBytes, fromHex, isBcosError, toHex } from '@bcos-ts/common'
 import { sha256 } from '@bcos-ts/crypto'
 import { createNodeSuites, osakaCurves } from '@bcos-ts/crypto/node'
+import { type BenchChain, benchChain } from '@bcos-ts/fixtures/node/bench-chain'
 import {
   encodeBytes,
   encodeInteger,
@@ -16,7 +17,6 @@ import {
 } from '@bcos-ts/protocol/internal'
 import { EthereumTransaction } from '@bcos-ts/protocol/internal/ethereum'
 import { createMemoryStorage } from '@bcos-ts/storage-crud'
-import { type BenchChain, benchChain } from './chain.ts'
 
 /** (120 million + 100 million) / 120 million. */
 const WITH_LAST_TRANSACTION = 220 / 120

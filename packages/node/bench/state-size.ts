@@ -9,13 +9,14 @@ import { mkdirSync, mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { parseArgs } from 'node:util'
+import { serveSnapshots } from '@bcos-ts/chain-data/internal'
 import { toHex } from '@bcos-ts/common'
+import { benchChain } from '@bcos-ts/fixtures/node/bench-chain'
+import { call } from '@bcos-ts/fixtures/node/workloads'
 import type { Transaction } from '@bcos-ts/protocol'
 import { cachedStorage } from '@bcos-ts/storage-crud'
 import { createLevelReader, createLevelStorage } from '@bcos-ts/storage-crud/internal/level'
 import { reportFigures } from '../../../scripts/bench/figures/report.mjs'
-import { serveSnapshots } from '../../chain-data/src/snapshot/serve-snapshots.ts'
-import { benchChain } from './chain.ts'
 import {
   fillToken,
   otherThreadsIdle,
@@ -23,7 +24,6 @@ import {
   randomTransfer,
   writtenBytes,
 } from './large-state.ts'
-import { call } from './workloads.ts'
 
 const { values, positionals } = parseArgs({
   allowPositionals: true,

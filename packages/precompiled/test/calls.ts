@@ -3,6 +3,7 @@
  * @module
  */
 import { assert, concatBytes } from '@bcos-ts/common'
+import type { BlockWorld, World } from '@bcos-ts/fixtures/precompiled/world'
 import type { Address } from '@bcos-ts/protocol'
 import {
   type AbiValue,
@@ -13,7 +14,6 @@ import {
 } from '@bcos-ts/protocol/abi'
 import type { NativeOutcome } from '@bcos-ts/protocol/internal/ports'
 import { type NativeContract, nativeAddress, type NativeObject } from '../src/index.ts'
-import type { BlockWorld, World } from './world.ts'
 
 /** Numbers that fit are numbers. */
 export type Answer = number | string | boolean | bigint | undefined | readonly Answer[]

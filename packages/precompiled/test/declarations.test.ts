@@ -1,11 +1,12 @@
 import { createRequire } from 'node:module'
 import { to0x } from '@bcos-ts/common'
 import { guomiSuite, standardSuite } from '@bcos-ts/crypto'
+import { nativeCrypto, World } from '@bcos-ts/fixtures/precompiled/world'
+import { runSolc } from '@bcos-ts/fixtures/solidity/solc'
 import { createPrivacyVerifier } from '@bcos-ts/privacy'
 import { selectorOf } from '@bcos-ts/protocol/abi'
 import { ResultCode, ZERO_HASH } from '@bcos-ts/protocol/internal'
 import { describe, expect, it } from 'vitest'
-import { runSolc } from '../../solidity/test/solc.ts'
 import { tableObjects } from '../src/contracts/table-objects.ts'
 import { parseSignature } from '../src/framework/signature.ts'
 import {
@@ -18,7 +19,6 @@ import {
   solidityOf,
 } from '../src/index.ts'
 import { functionVectors } from './vectors.ts'
-import { nativeCrypto, World } from './world.ts'
 
 const tables = [
   // The reference is that of 2.x, which has no contract of an extension.

@@ -2,6 +2,12 @@ import { createRequire } from 'node:module'
 import { inspect } from 'node:util'
 import { concatBytes, fromHex, utf8 } from '@bcos-ts/common'
 import { guomiSuite, standardSuite } from '@bcos-ts/crypto'
+import { fileOf } from '@bcos-ts/fixtures/packages'
+import { allTypes } from '@bcos-ts/fixtures/precompiled/all-types'
+import { counter } from '@bcos-ts/fixtures/precompiled/counter'
+import { expectRightState } from '@bcos-ts/fixtures/precompiled/random-state'
+import { World } from '@bcos-ts/fixtures/precompiled/world'
+import { runSolc } from '@bcos-ts/fixtures/solidity/solc'
 import {
   abiOf,
   type ContractCall,
@@ -19,11 +25,6 @@ import { encodeAbi, selectorOf, signatureOf } from '@bcos-ts/protocol/abi'
 import { createBlockTables } from '@bcos-ts/storage-crud'
 import * as fc from 'fast-check'
 import { describe, expect, expectTypeOf, it } from 'vitest'
-import { runSolc } from '../../solidity/test/solc.ts'
-import { allTypes } from './all-types.ts'
-import { counter } from './counter.ts'
-import { expectRightState } from './random-state.ts'
-import { World } from './world.ts'
 
 const parts = { suite: standardSuite, createBlockTables }
 const ALICE: Hex = `0x${'a1'.repeat(20)}`
@@ -394,7 +395,7 @@ it.each([
   '%s finds the same functions and events in %s',
   { tags: 'system' },
   (solc, name, textOf, contract) => {
-    const compiler = createRequire(new URL('../../solidity/', import.meta.url)).resolve(solc)
+    const compiler = createRequire(fileOf('solidity', '/')).resolve(solc)
     const input = {
       language: 'Solidity',
       sources: { 'a.sol': { content: textOf(contract) } },

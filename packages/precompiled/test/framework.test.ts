@@ -1,4 +1,5 @@
 import { assert, concatBytes, fromHex, InvariantViolation, toHex } from '@bcos-ts/common/internal'
+import { World } from '@bcos-ts/fixtures/precompiled/world'
 import type { AbiValue } from '@bcos-ts/protocol/abi'
 import type { NativeOutcome } from '@bcos-ts/protocol/internal/ports'
 import { StorageNotOpenError } from '@bcos-ts/storage-crud/internal'
@@ -21,7 +22,6 @@ import {
 } from '../src/index.ts'
 import { ALICE, Calls } from './calls.ts'
 import { ruleVectors } from './vectors.ts'
-import { World } from './world.ts'
 
 interface Box {
   value: string

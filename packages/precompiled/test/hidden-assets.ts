@@ -3,6 +3,7 @@
  * @module
  */
 import { concatBytes } from '@bcos-ts/common'
+import { World } from '@bcos-ts/fixtures/precompiled/world'
 import {
   createHiddenTransferVerifier,
   createViewingKey,
@@ -21,7 +22,6 @@ import {
 import { type Address, withHiddenTransfers } from '@bcos-ts/protocol/internal'
 import type { NativeOutcome } from '@bcos-ts/protocol/internal/ports'
 import { hiddenTransferContracts } from '../src/index.ts'
-import { World } from './world.ts'
 
 export const OWNERS: readonly [Address, Address, Address] = [
   'a1'.repeat(20),

@@ -1,4 +1,7 @@
+import { join } from 'node:path'
 /** The interfaces and ABIs that `@bcos-ts/solidity` ships. `vitest -u` writes them. */
+import { folderOf } from '@bcos-ts/fixtures/packages'
+import { nativeCrypto } from '@bcos-ts/fixtures/precompiled/world'
 import { createPrivacyVerifier, createHiddenTransferVerifier } from '@bcos-ts/privacy'
 import { expect, it } from 'vitest'
 import { documents } from '../src/closed-group/documents.ts'
@@ -13,7 +16,6 @@ import {
   interfacesOf,
   nativeAddress,
 } from '../src/index.ts'
-import { nativeCrypto } from './world.ts'
 
 const all = [
   ethereumBalances,
@@ -27,7 +29,7 @@ const all = [
 
 it('has the interfaces of all native contracts', async () => {
   await expect(interfacesOf(...all)).toMatchFileSnapshot(
-    '../../solidity/native/NativeContracts.sol',
+    join(folderOf('solidity'), 'native/NativeContracts.sol'),
   )
 })
 
@@ -39,6 +41,6 @@ it('has their addresses and ABIs', async () => {
     return `  "${table.name}": { ${address}"abi": [\n${items.join(',\n')}\n  ] }`
   })
   await expect(`{\n${entries.join(',\n')}\n}\n`).toMatchFileSnapshot(
-    '../../solidity/native/native-contracts.json',
+    join(folderOf('solidity'), 'native/native-contracts.json'),
   )
 })

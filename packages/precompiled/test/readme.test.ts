@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs'
+import { counter } from '@bcos-ts/fixtures/precompiled/counter'
 import { expect, it } from 'vitest'
 import { interfacesOf } from '../src/index.ts'
-import { counter } from './counter.ts'
 
 const read = (path: string) => readFileSync(new URL(path, import.meta.url), 'utf8')
 

@@ -1,9 +1,9 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { fromHex, textToBytes, to0x } from '@bcos-ts/common'
+import { type SeedRow, World } from '@bcos-ts/fixtures/precompiled/world'
 import { encodeErrorText } from '@bcos-ts/protocol/internal/abi'
 import type { NativeOutcome } from '@bcos-ts/protocol/internal/ports'
 import { describe, expect, it } from 'vitest'
-import { type SeedRow, World } from './world.ts'
 
 interface Query {
   readonly label: string

@@ -1,8 +1,9 @@
 import { createRequire } from 'node:module'
+import { fileOf } from '@bcos-ts/fixtures/packages'
+import { runSolc } from '@bcos-ts/fixtures/solidity/solc'
 import { defineContract, interfacesOf, solidityOf } from '@bcos-ts/precompiled'
 import { signatureOf } from '@bcos-ts/protocol/abi'
 import { expect, it } from 'vitest'
-import { runSolc } from '../../solidity/test/solc.ts'
 
 const REFUSED_BY_SOLIDITY =
   `abstract address after alias anonymous apply as assembly auto bool break byte bytes bytes1 bytes32 case
@@ -25,7 +26,7 @@ const define = (name: string, signatures: readonly string[], events: readonly st
 
 /** The signatures of the functions and events that the compiler finds. */
 function compiled(content: string, solc = 'solc-latest'): string[] {
-  const compiler = createRequire(new URL('../../solidity/', import.meta.url)).resolve(solc)
+  const compiler = createRequire(fileOf('solidity', '/')).resolve(solc)
   const settings = { outputSelection: { '*': { '*': ['abi'] } } }
   const input = { language: 'Solidity', sources: { a: { content } }, settings }
   const { contracts, errors = [] } = JSON.parse(runSolc(compiler, input))

@@ -1,8 +1,8 @@
 /** Prints how long Node.js and Chromium need for proofs and signatures: `pnpm --filter @bcos-ts/privacy browser [--node-only]`. */
 import { join } from 'node:path'
+import { openBrowser, whyNoBrowser } from '@bcos-ts/fixtures/web/browser'
 import { build, defaultClientConditions } from 'vite'
 import { reportFigures } from '../../../scripts/bench/figures/report.mjs'
-import { openBrowser, whyNoBrowser } from '../../web/test/browser.ts'
 import { timeAll } from './page.ts'
 
 const COUNT = 20

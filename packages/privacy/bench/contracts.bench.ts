@@ -1,5 +1,5 @@
 import { fromHex, utf8ToText } from '@bcos-ts/common'
-import { compare } from '../../common/test/compare.ts'
+import { compare } from '@bcos-ts/fixtures/common/compare'
 import {
   createBn254Contracts,
   createPrivacyVerifier,

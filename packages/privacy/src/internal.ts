@@ -13,7 +13,7 @@ export { countRecords, readRecord, type StoredRecord } from './hidden/records.ts
 export { findHiddenDecimals } from './settlement/decimals.ts'
 export { discloseLogged } from './settlement/disclosure.ts'
 export { handSecret, takeSecret } from './settlement/handed-secret.ts'
-export { type KeyRing, readKeyChanges, readKeyRing } from './settlement/key-ring.ts'
+export { type KeyRing, readKeyChanges, readKeyRing, sharedSecret } from './settlement/key-ring.ts'
 export {
   isLogOf,
   type LoggedPayment,
@@ -40,7 +40,7 @@ export {
 export { amountOf, offerIds, readOffer, type StoredOffer } from './settlement/read-offers.ts'
 export { findSettlementAccount } from './settlement/settlement-account.ts'
 export { encodeTerms } from './settlement/terms.ts'
-export { findVault } from './settlement/vault.ts'
+export { codeOf, findVault } from './settlement/vault.ts'
 export { takeOverHidden } from './settlement/take-over.ts'
 export { partyAmounts } from './settlement/party-amounts.ts'
 export { hiddenAssetVersion } from './hidden/contract.ts'

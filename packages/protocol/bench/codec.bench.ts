@@ -1,4 +1,5 @@
 import { standardSuite } from '@bcos-ts/crypto'
+import { compare } from '@bcos-ts/fixtures/common/compare'
 import {
   decodeTransaction,
   encodeBytes,
@@ -7,7 +8,6 @@ import {
   signTransaction,
 } from '@bcos-ts/protocol/internal'
 import { RLP } from '@ethereumjs/rlp'
-import { compare } from '../../common/test/compare.ts'
 
 const keys = standardSuite.keyPair(new Uint8Array(32).fill(7))
 const transaction = signTransaction(

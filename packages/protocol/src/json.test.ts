@@ -1,5 +1,5 @@
+import frames from '@bcos-ts/fixtures/protocol/vectors/channel-frames.json' with { type: 'json' }
 import { expect, it } from 'vitest'
-import frames from '../vectors/channel-frames.json' with { type: 'json' }
 import { compactJson, type JsonValue, styledJson } from './json.ts'
 
 const RECEIPT = 0x1000

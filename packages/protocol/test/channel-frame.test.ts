@@ -1,4 +1,5 @@
 import { concatBytes, fromHex, isBcosError, toHex, utf8 } from '@bcos-ts/common'
+import vectors from '@bcos-ts/fixtures/protocol/vectors/channel-frames.json' with { type: 'json' }
 import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { withTopic } from '../src/channel/frame.ts'
@@ -9,7 +10,6 @@ import {
   encodeChannelFrame,
   splitTopic,
 } from '../src/channel/index.ts'
-import vectors from '../vectors/channel-frames.json' with { type: 'json' }
 
 interface FrameCase {
   readonly name: string

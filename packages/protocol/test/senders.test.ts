@@ -6,6 +6,7 @@ import {
   equalBytes,
 } from '@bcos-ts/common/internal'
 import { inlineSignatureBatches } from '@bcos-ts/crypto/internal'
+import { guomiSuite, standardSuite as suite } from '@bcos-ts/fixtures/crypto/fast-suites'
 import {
   adoptClaims,
   batchOfClaims,
@@ -21,7 +22,6 @@ import {
 import { recoverSendersNow } from '@bcos-ts/protocol/internal/codecs'
 import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { guomiSuite, standardSuite as suite } from '../../crypto/test/fast-suites.ts'
 
 /** Order of the group of secp256k1 (SEC 2 §2.4.1). */
 const ORDER = 0xfffffffffffffffffffffffffffffffebaaedce6af48a03bbfd25e8cd0364141n

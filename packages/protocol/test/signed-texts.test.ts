@@ -1,8 +1,8 @@
 /** What nodes and members sign for a chain: each part that a decoder returns is in the signed hash. */
 import { equalBytes, toHex, utf8 } from '@bcos-ts/common'
 import { standardSuite as suite } from '@bcos-ts/crypto'
+import { keepsFields, uncoveredAlterations } from '@bcos-ts/fixtures/common/alterations'
 import { expect, it } from 'vitest'
-import { keepsFields, uncoveredAlterations } from '../../common/test/alterations.ts'
 import { closingDigest, decodeClosedGroup, encodeClosedGroup } from '../src/closed-group.ts'
 import {
   decodeManifest,

@@ -1,5 +1,6 @@
 import { concatBytes, EMPTY_BYTES, fromHex, isBcosError, toHex } from '@bcos-ts/common/internal'
 import { inlineSignatureBatches } from '@bcos-ts/crypto/internal'
+import { guomiSuite, standardSuite } from '@bcos-ts/fixtures/crypto/fast-suites'
 import {
   type CryptoSuite,
   decodeList,
@@ -13,7 +14,6 @@ import {
 } from '@bcos-ts/protocol/internal'
 import { hashesOf, packTransactions, unpackTransactions } from '@bcos-ts/protocol/internal/codecs'
 import { describe, expect, it } from 'vitest'
-import { guomiSuite, standardSuite } from '../../crypto/test/fast-suites.ts'
 
 const keysOf = (i: number, suite: CryptoSuite) => suite.keyPair(new Uint8Array(32).fill(0x40 + i))
 

@@ -1,11 +1,15 @@
-import { type Protection, type Registration, stopText } from '@bcos-ts/alliance/internal'
+import {
+  agreedGroups,
+  type Protection,
+  type Registration,
+  stopText,
+} from '@bcos-ts/alliance/internal'
+import { register, registeredAccounts } from '@bcos-ts/alliance/internal/agent'
+import { TestLog, TestOrganisation } from '@bcos-ts/fixtures/alliance/organisations'
 // @module-tag system
 import { Consensus, generateAccount, Governance, type SigningAccount, Tables } from '@bcos-ts/sdk'
 import { withRefusalAsCode } from '@bcos-ts/sdk/internal'
 import { afterEach, describe, expect, it, vi } from 'vitest'
-import { register, registeredAccounts } from '../../alliance/src/agent/accounts.ts'
-import { agreedGroups } from '../../alliance/src/log/agreed-group.ts'
-import { TestLog, TestOrganisation } from '../../alliance/test/organisations.ts'
 import { Members, suite } from './alliance-members.ts'
 
 const [a, b, c, regulator] = ['bank-a', 'bank-b', 'bank-c', 'regulator'].map(

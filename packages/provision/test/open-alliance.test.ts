@@ -1,15 +1,15 @@
 /** The recording of an alliance that a release without closed groups has run. Its origin is in the file. */
 import { readFileSync } from 'node:fs'
-import { applyAll, type LogEntry } from '@bcos-ts/alliance/internal'
+import { applyAll, listsOf, type LogEntry } from '@bcos-ts/alliance/internal'
 import { fromHex, toHex } from '@bcos-ts/common'
 import { createNodeSuites } from '@bcos-ts/crypto/node'
+import { fileOf } from '@bcos-ts/fixtures/packages'
 import { chainContracts, openChain } from '@bcos-ts/node'
 import { type Block, decodeBlock } from '@bcos-ts/protocol'
 import { decodeAbi } from '@bcos-ts/protocol/abi'
 import { parseGenesisFile } from '@bcos-ts/protocol/internal/ini'
 import { createMemoryStorage } from '@bcos-ts/storage-crud'
 import { describe, expect, it } from 'vitest'
-import { listsOf } from '../../alliance/src/control/view.ts'
 
 interface Recording {
   readonly groups: readonly {
@@ -21,7 +21,7 @@ interface Recording {
   readonly view: { readonly id: string; readonly version: number; readonly lists: object }
 }
 
-const file = new URL('../../alliance/vectors/open-alliance.json', import.meta.url)
+const file = fileOf('alliance', 'vectors/open-alliance.json')
 const { groups, view }: Recording = JSON.parse(readFileSync(file, 'utf8'))
 const suites = await createNodeSuites()
 const suite = suites.standard

@@ -1,18 +1,18 @@
 /** The votes of the agents bring the real contract GroupMembers to what the log says about witnesses and assigned groups. */
 import { ok } from 'node:assert/strict'
-import { nodeDigest } from '@bcos-ts/alliance/internal'
-import type { ActualRoles } from '@bcos-ts/alliance/internal/agent'
+import { agreedGroups, nodeDigest, REVISION, towardsAssignments } from '@bcos-ts/alliance/internal'
+import {
+  type ActualRoles,
+  executedGroups,
+  forwardingPlan,
+  Seats,
+  stepsOf,
+} from '@bcos-ts/alliance/internal/agent'
 import { toHex } from '@bcos-ts/common'
+import { TestLog, TestOrganisation } from '@bcos-ts/fixtures/alliance/organisations'
+import { type Call, ClosedChain, type Party } from '@bcos-ts/fixtures/node/closed-chain'
 import { decodeClosedGroup, GROUP_MEMBERS_ADDRESS as MEMBERS } from '@bcos-ts/protocol/internal'
 import { describe, expect, it } from 'vitest'
-import { executedGroups, forwardingPlan } from '../../alliance/src/agent/own-groups.ts'
-import { Seats } from '../../alliance/src/agent/seats.ts'
-import { agreedGroups } from '../../alliance/src/log/agreed-group.ts'
-import { towardsAssignments } from '../../alliance/src/log/assignments.ts'
-import { REVISION } from '../../alliance/src/log/notes.ts'
-import { stepsOf } from '../../alliance/src/log/steps.ts'
-import { TestLog, TestOrganisation } from '../../alliance/test/organisations.ts'
-import { type Call, ClosedChain, type Party } from '../../node/test/closed-chain.ts'
 
 const named = (name: string) => new TestOrganisation(name)
 const [a, b, c, d, regulator] = [named('a'), named('b'), named('c'), named('d'), named('regulator')]

@@ -11,7 +11,12 @@ export {
   withAccessPolicyFor,
 } from './access-policy.ts'
 export { hasDataKey, readBackup } from './open-backup.ts'
-export { type ReaderKeys, unlockRecoveryFile } from './recovery-file.ts'
+export {
+  parseRecoveryFile,
+  type ReaderKeys,
+  recoveryText,
+  unlockRecoveryFile,
+} from './recovery-file.ts'
 export {
   findRecoveryFiles,
   type FoundRecoveryFile,

@@ -11,12 +11,13 @@ import {
 } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { silentLogger, systemRandom } from '@bcos-ts/common'
+import { checkBackups } from '@bcos-ts/doctor/internal'
+import { ownKeysOf } from '@bcos-ts/provision/internal/keys'
 import { noteLoginPlaces } from '@bcos-ts/shell/internal'
+import { addWebToken } from '@bcos-ts/web'
+import { Tokens } from '@bcos-ts/web/internal'
+import { NewLogins } from '@bcos-ts/web/internal/staff'
 import { afterAll, beforeEach, describe, expect, it } from 'vitest'
-import { checkBackups } from '../../doctor/src/backups.ts'
-import { ownKeysOf } from '../../provision/src/alliance/keys/own-keys.ts'
-import { NewLogins } from '../../web/src/server/new-logins.ts'
-import { addWebToken, Tokens } from '../../web/src/server/tokens.ts'
 import {
   backUpDocumentKey,
   BackupSchedule,

@@ -1,8 +1,8 @@
 // @module-tag system
 import { rmSync } from 'node:fs'
+import { checkBackups } from '@bcos-ts/doctor/internal'
+import { MockBucket, refuse } from '@bcos-ts/fixtures/chain-data/mock-bucket'
 import { afterAll, beforeEach, expect, it } from 'vitest'
-import { MockBucket, refuse } from '../../chain-data/test/mock-bucket.ts'
-import { checkBackups } from '../../doctor/src/backups.ts'
 import { planBackups, startBackups } from '../src/index.ts'
 import { readBackup } from '../src/internal.ts'
 import { contentOf } from '../src/prune.ts'

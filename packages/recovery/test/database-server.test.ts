@@ -1,7 +1,7 @@
 // @module-tag system
 import { join } from 'node:path'
+import { startServer, useDatabase, whyNoServer } from '@bcos-ts/fixtures/node/use-database'
 import { describe, expect, it, onTestFinished } from 'vitest'
-import { startServer, useDatabase, whyNoServer } from '../../e2e/test/use-database.ts'
 import { Member } from './member.ts'
 
 const reason = whyNoServer('postgres')

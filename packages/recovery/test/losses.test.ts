@@ -1,8 +1,8 @@
 // @module-tag system
 import { rmSync } from 'node:fs'
 import { join } from 'node:path'
+import { findRclone, startObjectServer } from '@bcos-ts/fixtures/chain-data/object-server'
 import { afterAll, afterEach, expect, it, vi } from 'vitest'
-import { findRclone, startObjectServer } from '../../e2e/test/object-server.ts'
 import { planBackups, startBackups } from '../src/index.ts'
 import { ACCOUNT, Member } from './member.ts'
 

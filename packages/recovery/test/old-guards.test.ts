@@ -1,9 +1,9 @@
 // @module-tag system
 import { existsSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { whyServiceIsDown } from '@bcos-ts/doctor/internal'
 import { changeGuardDoubts, doubtsAboutGuards } from '@bcos-ts/shell/internal'
 import { afterAll, beforeEach, describe, expect, it } from 'vitest'
-import { whyServiceIsDown } from '../../doctor/src/service.ts'
 import {
   findLostFiles,
   planBackups,

@@ -1,7 +1,7 @@
 /** Whoever keeps a recovery file changes each of its fields in turn, and computes the checksum again. */
 import { utf8 } from '@bcos-ts/common'
+import { keepsFields, uncoveredAlterations } from '@bcos-ts/fixtures/common/alterations'
 import { expect, it } from 'vitest'
-import { keepsFields, uncoveredAlterations } from '../../common/test/alterations.ts'
 import {
   isAuthentic,
   parseRecoveryFile,

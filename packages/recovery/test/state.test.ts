@@ -12,15 +12,18 @@ import {
 } from 'node:fs'
 import { join } from 'node:path'
 import { systemRandom, toHex } from '@bcos-ts/common'
+import { indexFolder } from '@bcos-ts/indexer'
+import { ARCHIVED_FORMAT, Entries } from '@bcos-ts/indexer/internal'
 import { withKeys } from '@bcos-ts/protocol/internal/ini'
+import {
+  findLostData,
+  restoreData,
+  sealerFilesOf,
+  untilHoldsEnd,
+} from '@bcos-ts/provision/internal'
+import { Journal, padded } from '@bcos-ts/service/internal'
 import { readLevelFolder } from '@bcos-ts/storage-crud/level'
 import { afterAll, beforeEach, expect, it } from 'vitest'
-import { ARCHIVED_FORMAT } from '../../indexer/src/index-data.ts'
-import { indexFolder } from '../../indexer/src/index-place.ts'
-import { Entries } from '../../indexer/src/store/entries.ts'
-import { sealerFilesOf, untilHoldsEnd } from '../../provision/src/alliance/recover/held-votes.ts'
-import { findLostData, restoreData } from '../../provision/src/alliance/recover/lost-data.ts'
-import { Journal, padded } from '../../service/src/store/journal.ts'
 import { bytesOf } from '../src/backup-index.ts'
 import { filesOfCopy, unpackCopy } from '../src/folder-copy.ts'
 import { lastBlockOf, readBackup } from '../src/internal.ts'

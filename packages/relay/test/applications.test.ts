@@ -1,12 +1,12 @@
+import { standardSuite } from '@bcos-ts/fixtures/crypto/fast-suites'
+import { startTwoChains, type TwoChains } from '@bcos-ts/fixtures/relay/message-run'
+import { relayAll } from '@bcos-ts/fixtures/relay/relay-all'
 // @module-tag long
 import { Chains, Cns, Consensus, Contract, generateAccount } from '@bcos-ts/sdk'
 import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest'
-import { standardSuite } from '../../crypto/test/fast-suites.ts'
 import { ChainPort } from '../src/chain-port.ts'
 import { refresh, verifiedHeight } from '../src/follow.ts'
 import { ChannelControl, compiledContract, connectAccounts, Relay } from '../src/index.ts'
-import { startTwoChains, type TwoChains } from './message-run.ts'
-import { relayAll } from './relay-all.ts'
 
 let setting: TwoChains
 beforeAll(async () => {

@@ -1,11 +1,11 @@
 /** The JSON-RPC of Ethereum, as far as a relay needs it. `messages-across` of the package cli uses a real node. */
 import { bytesToBigInt, fromHex, to0x } from '@bcos-ts/common'
+import { standardSuite } from '@bcos-ts/fixtures/crypto/fast-suites'
 import { decodeList, encodeBytes, encodeInteger, encodeList } from '@bcos-ts/protocol/internal'
 import { decodeErrorText } from '@bcos-ts/protocol/internal/abi'
 import { RpcError, type Transport } from '@bcos-ts/sdk/internal'
 import { createEVM, type EVMResult, type Log } from '@ethereumjs/evm'
 import { Address, ecrecover } from '@ethereumjs/util'
-import { standardSuite } from '../../crypto/test/fast-suites.ts'
 
 const CHAIN_ID = 31_337n
 const GAS_MAX = 2n ** 24n

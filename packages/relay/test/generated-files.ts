@@ -2,11 +2,11 @@
 import { basename } from 'node:path'
 import { toHex } from '@bcos-ts/common'
 import type { SuiteName } from '@bcos-ts/crypto'
+import { neededFor } from '@bcos-ts/fixtures/relay/compile'
 import type { AbiItem, AbiParameter } from '@bcos-ts/protocol/abi'
 import { compileContract } from '@bcos-ts/solidity'
 import type { Artifact } from '../src/artifacts.ts'
 import { contractSources } from '../src/contract-sources.ts'
-import { neededFor } from './compile.ts'
 
 /** The constants of `src/abi.ts`, and their functions and events. `isTyped` gives calls the types of their arguments. */
 const ABIS = {

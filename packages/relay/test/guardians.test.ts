@@ -1,10 +1,4 @@
-// @module-tag long
-import { generateAccount } from '@bcos-ts/sdk'
-import { afterAll, beforeAll, expect, it } from 'vitest'
-import { ChainPort } from '../src/chain-port.ts'
-import { refresh } from '../src/follow.ts'
-import { ChannelControl, connectChains, describeChannels, explainMessage } from '../src/index.ts'
-import { relayAll } from './relay-all.ts'
+import { relayAll } from '@bcos-ts/fixtures/relay/relay-all'
 import {
   relayAs,
   DAY_MS,
@@ -22,7 +16,13 @@ import {
   stranger,
   user,
   routeOf,
-} from './restricted-chains.ts'
+} from '@bcos-ts/fixtures/relay/restricted-chains'
+// @module-tag long
+import { generateAccount } from '@bcos-ts/sdk'
+import { afterAll, beforeAll, expect, it } from 'vitest'
+import { ChainPort } from '../src/chain-port.ts'
+import { refresh } from '../src/follow.ts'
+import { ChannelControl, connectChains, describeChannels, explainMessage } from '../src/index.ts'
 
 let setting: RestrictedChains
 let a: Side

@@ -1,24 +1,7 @@
 /** One test for each way in which the rules of 2.x let a user, a receiver or a relay cheat (protocol/contracts-on-2x). */
 import { systemRandom } from '@bcos-ts/common'
 import { sha256 } from '@bcos-ts/crypto'
-import { TransactionStatus } from '@bcos-ts/protocol'
-import { encodeAbi } from '@bcos-ts/protocol/abi'
-import {
-  Contract,
-  ContractLifeCycle,
-  NativeAddress,
-  Permission,
-  SystemConfig,
-  TransactionRefusedError,
-} from '@bcos-ts/sdk/internal'
-import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { ChainPort } from '../src/chain-port.ts'
-import { encodeContents } from '../src/encode.ts'
-import { followUpTo, isFollowedBy, verifiedHeight } from '../src/follow.ts'
-import { compiledContract, connectAccounts, explainMessage } from '../src/index.ts'
-import { relay } from '../src/relay-round.ts'
-import type { ContractCall } from '../src/target-port.ts'
-import { relayAll } from './relay-all.ts'
+import { relayAll } from '@bcos-ts/fixtures/relay/relay-all'
 import {
   relayAs,
   committee,
@@ -43,7 +26,24 @@ import {
   stranger,
   user,
   routeOf,
-} from './restricted-chains.ts'
+} from '@bcos-ts/fixtures/relay/restricted-chains'
+import { TransactionStatus } from '@bcos-ts/protocol'
+import { encodeAbi } from '@bcos-ts/protocol/abi'
+import {
+  Contract,
+  ContractLifeCycle,
+  NativeAddress,
+  Permission,
+  SystemConfig,
+  TransactionRefusedError,
+} from '@bcos-ts/sdk/internal'
+import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import { ChainPort } from '../src/chain-port.ts'
+import { encodeContents } from '../src/encode.ts'
+import { followUpTo, isFollowedBy, verifiedHeight } from '../src/follow.ts'
+import { compiledContract, connectAccounts, explainMessage } from '../src/index.ts'
+import { relay } from '../src/relay-round.ts'
+import type { ContractCall } from '../src/target-port.ts'
 
 let setting: RestrictedChains
 let a: Side

@@ -2,20 +2,20 @@
 import { readFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { systemClock } from '@bcos-ts/common'
-import { encodeAbi } from '@bcos-ts/protocol/abi'
-import { Contract, generateAccount } from '@bcos-ts/sdk'
-import { compileContract } from '@bcos-ts/solidity'
-import { afterAll, beforeAll, expect, it } from 'vitest'
-import { standardSuite } from '../../crypto/test/fast-suites.ts'
-import { compiledContract } from '../src/index.ts'
+import { standardSuite } from '@bcos-ts/fixtures/crypto/fast-suites'
 import {
   killRelay,
   startRelay,
   startTwoChains,
   type TestChain,
   type TwoChains,
-} from './message-run.ts'
-import { relayAll } from './relay-all.ts'
+} from '@bcos-ts/fixtures/relay/message-run'
+import { relayAll } from '@bcos-ts/fixtures/relay/relay-all'
+import { encodeAbi } from '@bcos-ts/protocol/abi'
+import { Contract, generateAccount } from '@bcos-ts/sdk'
+import { compileContract } from '@bcos-ts/solidity'
+import { afterAll, beforeAll, expect, it } from 'vitest'
+import { compiledContract } from '../src/index.ts'
 
 const HERE = 2n ** 256n - 1n
 const COMMITTED = 3n

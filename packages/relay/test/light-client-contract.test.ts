@@ -2,6 +2,18 @@
 import { readFileSync } from 'node:fs'
 import { concatBytes, fromHex } from '@bcos-ts/common'
 import type { CryptoSuite } from '@bcos-ts/crypto'
+import { keepsFields, uncoveredAlterations } from '@bcos-ts/fixtures/common/alterations'
+import { guomiSuite, standardSuite } from '@bcos-ts/fixtures/crypto/fast-suites'
+import {
+  largeCase,
+  type LightCase,
+  lightCases,
+  randomCases,
+  signaturesOf,
+} from '@bcos-ts/fixtures/light-client/cases'
+import vectors from '@bcos-ts/fixtures/light-client/vectors/light-client.json' with { type: 'json' }
+import { neededFor } from '@bcos-ts/fixtures/relay/compile'
+import { plainHttp } from '@bcos-ts/fixtures/sdk/plain-http'
 import { type DevNode, startDevNode } from '@bcos-ts/node'
 import { type BlockHeader, decodeHeader, decodeList } from '@bcos-ts/protocol'
 import type { AbiValue } from '@bcos-ts/protocol/abi'
@@ -15,17 +27,6 @@ import {
   COMPILERS,
 } from '@bcos-ts/solidity/internal'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { keepsFields, uncoveredAlterations } from '../../common/test/alterations.ts'
-import { guomiSuite, standardSuite } from '../../crypto/test/fast-suites.ts'
-import {
-  largeCase,
-  type LightCase,
-  lightCases,
-  randomCases,
-  signaturesOf,
-} from '../../light-client/test/cases.ts'
-import vectors from '../../light-client/vectors/light-client.json' with { type: 'json' }
-import { plainHttp } from '../../sdk/test/plain-http.ts'
 import { NATIONAL_LIMITS } from '../src/ethereum/ethereum-port.ts'
 import {
   compiledContract,
@@ -35,7 +36,6 @@ import {
   encodeSealers,
   encodeSigners,
 } from '../src/index.ts'
-import { neededFor } from './compile.ts'
 import { OtherChain } from './other-evm.ts'
 
 const sources = await contractSources()

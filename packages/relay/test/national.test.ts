@@ -1,7 +1,7 @@
+import { numbersOf, startTwoChains } from '@bcos-ts/fixtures/relay/message-run'
+import { relayAll } from '@bcos-ts/fixtures/relay/relay-all'
 // @module-tag system
 import { expect, it } from 'vitest'
-import { numbersOf, startTwoChains } from './message-run.ts'
-import { relayAll } from './relay-all.ts'
 
 it.each([
   ['standard', 'guomi'],

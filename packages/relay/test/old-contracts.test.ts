@@ -1,12 +1,8 @@
 // @module-tag long
 /** Contracts of version 1, as earlier releases have deployed them. */
 import { createLogger } from '@bcos-ts/common'
-import { encodeAbi } from '@bcos-ts/protocol/abi'
-import { expect, it, onTestFinished } from 'vitest'
-import { messengerOf } from '../src/connect.ts'
-import { ChannelControl, connectChains, findOldContracts, Relay } from '../src/index.ts'
-import { connectOldChains, startChain } from './old-chains.ts'
-import { relayAll } from './relay-all.ts'
+import { connectOldChains, startChain } from '@bcos-ts/fixtures/relay/old-chains'
+import { relayAll } from '@bcos-ts/fixtures/relay/relay-all'
 import {
   compiledHostile,
   deploy,
@@ -14,7 +10,11 @@ import {
   numberOf,
   relayer,
   restrictDeployment,
-} from './restricted-chains.ts'
+} from '@bcos-ts/fixtures/relay/restricted-chains'
+import { encodeAbi } from '@bcos-ts/protocol/abi'
+import { expect, it, onTestFinished } from 'vitest'
+import { messengerOf } from '../src/connect.ts'
+import { ChannelControl, connectChains, findOldContracts, Relay } from '../src/index.ts'
 
 const payloadOf = (mode: number, tag: number) => encodeAbi(['uint8', 'uint256'], [mode, tag])
 

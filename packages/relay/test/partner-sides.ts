@@ -3,11 +3,11 @@ import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { systemClock, systemTimers, type Timers } from '@bcos-ts/common'
+import { plainHttp } from '@bcos-ts/fixtures/sdk/plain-http'
 import { startDevNode } from '@bcos-ts/node'
 import { Client } from '@bcos-ts/sdk'
 import { transactionOf } from '@bcos-ts/sdk/internal'
 import { expect, onTestFinished } from 'vitest'
-import { plainHttp } from '../../sdk/test/plain-http.ts'
 import { Relay } from '../src/index.ts'
 import {
   acceptInvitation,

@@ -1,9 +1,12 @@
 // @module-tag system
 /** Chains that are away, light clients that expire, and a node that lacks blocks. */
 import { systemClock } from '@bcos-ts/common'
+import { startChain } from '@bcos-ts/fixtures/relay/old-chains'
+import { DAY_MS, operator } from '@bcos-ts/fixtures/relay/restricted-chains'
+import { startRelay } from '@bcos-ts/fixtures/relay/running-relay'
+import { plainHttp } from '@bcos-ts/fixtures/sdk/plain-http'
 import { Client, NoConnectionError, type Transport } from '@bcos-ts/sdk/internal'
 import { expect, it, onTestFinished, vi } from 'vitest'
-import { plainHttp } from '../../sdk/test/plain-http.ts'
 import { ChainPort } from '../src/chain-port.ts'
 import { findProblemsAndPauses } from '../src/channel-problems.ts'
 import { type ConnectedChain, messengerOf } from '../src/connect.ts'
@@ -15,9 +18,6 @@ import {
 } from '../src/index.ts'
 import { relay } from '../src/relay-round.ts'
 import { findRoutes } from '../src/routes.ts'
-import { startChain } from './old-chains.ts'
-import { DAY_MS, operator } from './restricted-chains.ts'
-import { startRelay } from './running-relay.ts'
 
 const send = (end: ConnectedChain) => messengerOf(end).send('send', 0, operator.address, '0x', 0, 0)
 const answeredAt = async (end: ConnectedChain) => (await new ChainPort(end).progress(0)).answered

@@ -1,6 +1,3 @@
-// @module-tag system
-import { expect, it, onTestFinished } from 'vitest'
-import { ChainPort } from '../src/chain-port.ts'
 import {
   fateOf,
   FUNDS,
@@ -9,7 +6,10 @@ import {
   startRestrictedChains,
   Status,
   user,
-} from './restricted-chains.ts'
+} from '@bcos-ts/fixtures/relay/restricted-chains'
+// @module-tag system
+import { expect, it, onTestFinished } from 'vitest'
+import { ChainPort } from '../src/chain-port.ts'
 import { Story } from './story.ts'
 
 const COMMITTED = 3

@@ -4,11 +4,12 @@ import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { gunzipSync } from 'node:zlib'
 import { toHex } from '@bcos-ts/common'
+import { guomiSuite, standardSuite } from '@bcos-ts/fixtures/crypto/fast-suites'
+import { folderOf } from '@bcos-ts/fixtures/packages'
 import type { SignedHeader } from '@bcos-ts/light-client'
 import { encodeReceipt, merkleProof } from '@bcos-ts/protocol'
 import { chainHeaderOf, chainReceiptOf, Client, type Transport } from '@bcos-ts/sdk'
 import { expect, it } from 'vitest'
-import { guomiSuite, standardSuite } from '../../crypto/test/fast-suites.ts'
 import {
   compiledContract,
   encodeHeaders,
@@ -27,7 +28,7 @@ interface RecordedBlock {
 }
 
 function blocksOf(name: string): readonly RecordedBlock[] {
-  const folder = join(import.meta.dirname, '..', '..', 'node', 'vectors', 'recordings', name)
+  const folder = join(folderOf('node'), 'vectors/recordings', name)
   const text = gunzipSync(readFileSync(join(folder, 'blocks.jsonl.gz'))).toString()
   return text.split('\n').flatMap((line) => (line === '' ? [] : JSON.parse(line)))
 }

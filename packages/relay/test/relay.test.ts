@@ -1,5 +1,12 @@
 // @module-tag system
 import { readdir } from 'node:fs/promises'
+import {
+  numbersOf,
+  sendMessages,
+  startTwoChains,
+  type TwoChains,
+} from '@bcos-ts/fixtures/relay/message-run'
+import { relayAll } from '@bcos-ts/fixtures/relay/relay-all'
 import { type AbiValue, signatureOf } from '@bcos-ts/protocol/abi'
 import { REMOTE_ACCOUNT_ABI } from '@bcos-ts/sdk/internal'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
@@ -9,8 +16,6 @@ import { ChainPort } from '../src/chain-port.ts'
 import { compiledContract, contractSources, explainMessage, Relay } from '../src/index.ts'
 import { relay } from '../src/relay-round.ts'
 import { findRoutes } from '../src/routes.ts'
-import { numbersOf, sendMessages, startTwoChains, type TwoChains } from './message-run.ts'
-import { relayAll } from './relay-all.ts'
 
 describe('messages between two chains', () => {
   let setting: TwoChains

@@ -1,12 +1,7 @@
 /** A random story of honest and dishonest users, relays and receivers on two restricted chains. */
 import { bytesToBigInt, isBcosError, utf8 } from '@bcos-ts/common'
 import { sha256 } from '@bcos-ts/crypto'
-import { type AbiValue, encodeAbi } from '@bcos-ts/protocol/abi'
-import { ContractLifeCycle } from '@bcos-ts/sdk'
-import { encodeContents } from '../src/encode.ts'
-import { relay } from '../src/relay-round.ts'
-import type { Route } from '../src/routes.ts'
-import { relayAll } from './relay-all.ts'
+import { relayAll } from '@bcos-ts/fixtures/relay/relay-all'
 import {
   dataOf,
   DAY_MS,
@@ -24,7 +19,12 @@ import {
   stranger,
   user,
   routeOf,
-} from './restricted-chains.ts'
+} from '@bcos-ts/fixtures/relay/restricted-chains'
+import { type AbiValue, encodeAbi } from '@bcos-ts/protocol/abi'
+import { ContractLifeCycle } from '@bcos-ts/sdk'
+import { encodeContents } from '../src/encode.ts'
+import { relay } from '../src/relay-round.ts'
+import type { Route } from '../src/routes.ts'
 
 export interface Write {
   readonly side: Side

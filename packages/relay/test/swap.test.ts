@@ -1,11 +1,18 @@
 // @module-tag long
 import { readFileSync } from 'node:fs'
 import { sha256 } from '@bcos-ts/crypto'
+import { compileBetweenRequests } from '@bcos-ts/fixtures/relay/compile'
+import { startChain } from '@bcos-ts/fixtures/relay/old-chains'
+import {
+  DAY_MS,
+  deploy,
+  inMs,
+  numberOf,
+  stranger,
+  user,
+} from '@bcos-ts/fixtures/relay/restricted-chains'
 import { expect, it } from 'vitest'
 import { compiledContract } from '../src/index.ts'
-import { compileBetweenRequests } from './compile.ts'
-import { startChain } from './old-chains.ts'
-import { DAY_MS, deploy, inMs, numberOf, stranger, user } from './restricted-chains.ts'
 
 it('a lock of a token with a fee pays out only what it has brought', async () => {
   const main = 'FeeToken.sol'

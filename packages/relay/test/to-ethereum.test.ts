@@ -1,10 +1,11 @@
 // @module-tag system
 import { concatBytes, systemTimers, type Timers } from '@bcos-ts/common'
 import { signerOf } from '@bcos-ts/crypto/internal'
+import { standardSuite } from '@bcos-ts/fixtures/crypto/fast-suites'
+import { recordersToEthereum } from '@bcos-ts/fixtures/relay/ethereum-recorder'
 import { startDevNode } from '@bcos-ts/node'
 import { Client, generateAccount, httpTransport } from '@bcos-ts/sdk'
 import { expect, it, onTestFinished, vi } from 'vitest'
-import { standardSuite } from '../../crypto/test/fast-suites.ts'
 import { ChainPort } from '../src/chain-port.ts'
 import type { ChainToConnect } from '../src/connect.ts'
 import { integerBytes } from '../src/encode.ts'
@@ -13,7 +14,6 @@ import { EthereumPort, NATIONAL_LIMITS } from '../src/ethereum/ethereum-port.ts'
 import { connectToEthereum, explainMessage } from '../src/index.ts'
 import { relay } from '../src/relay-round.ts'
 import { findRoutes } from '../src/routes.ts'
-import { recordersToEthereum } from './ethereum-recorder.ts'
 import { ethereumTransport } from './ethereum-transport.ts'
 
 const signer = signerOf(standardSuite.keyPair(new Uint8Array(32).fill(1)), standardSuite)

@@ -1,10 +1,10 @@
 import { silentLogger } from '@bcos-ts/common'
+import { compare } from '@bcos-ts/fixtures/common/compare'
+import { recordedBlocks } from '@bcos-ts/fixtures/rpc/recorded-chain'
+import { suite, TestService } from '@bcos-ts/fixtures/rpc/service'
 import { compactJson, styledJson } from '@bcos-ts/protocol/json'
-import { compare } from '../../common/test/compare.ts'
 import { JsonRpc } from '../src/json-rpc.ts'
 import { receiptView } from '../src/views/receipt.ts'
-import { recordedBlocks } from '../test/recorded-chain.ts'
-import { suite, TestService } from '../test/service.ts'
 
 const service = new TestService()
 const rpc = new JsonRpc({ node: service, suite }, silentLogger)

@@ -39,3 +39,4 @@ export {
 } from './error-guide.ts'
 export { rpcErrorNumber } from './errors.ts'
 export type { JwtSettings } from './access/jwt.ts'
+export { effectivePrice } from './ethereum/listed-block.ts'

@@ -7,6 +7,7 @@ import {
   systemTimers,
   utf8,
 } from '@bcos-ts/common/internal'
+import { TestService } from '@bcos-ts/fixtures/rpc/service'
 import {
   ChannelType,
   decodeChannelFrame,
@@ -16,7 +17,6 @@ import {
 import { afterEach, describe, expect, it } from 'vitest'
 import { WebSocket } from 'ws'
 import { rpcOf } from '../test/rpc.ts'
-import { TestService } from '../test/service.ts'
 import { ChannelServer } from './channel/index.ts'
 import type { ClientListener } from './channel/server.ts'
 import { HttpServer } from './http.ts'

@@ -1,10 +1,10 @@
+import { readVectors } from '@bcos-ts/fixtures/rpc/vectors'
 import { ChannelType } from '@bcos-ts/protocol/channel'
 import type { World } from '@bcos-ts/testing/simulator'
 import { describe, expect, it } from 'vitest'
 import { channelNodes, type TestNode } from './channel.ts'
 import type { TestClient, TextFrame } from './client.ts'
 import { minedBlock, type ReceiptJson } from './mined.ts'
-import { readVectors } from './vectors.ts'
 
 interface RecordedFrame extends TextFrame {
   readonly client: string

@@ -1,10 +1,10 @@
 import { type Clock, createLogger, type LogRecord, type RandomSource } from '@bcos-ts/common'
+import { suite, TestService } from '@bcos-ts/fixtures/rpc/service'
 import { World } from '@bcos-ts/testing/simulator'
 import { ChannelServer, type ChannelServerInit } from '../src/channel/server.ts'
 import { JsonRpc } from '../src/json-rpc.ts'
 import { LinkedAmop } from './amop-network.ts'
 import { TestListener } from './client.ts'
-import { suite, TestService } from './service.ts'
 
 const firstChoice: RandomSource = { bytes: (length) => new Uint8Array(length) }
 

@@ -10,6 +10,14 @@ import {
 } from '@bcos-ts/common/internal'
 import { until } from '@bcos-ts/common/internal/testing'
 import { guomiSuite, standardSuite } from '@bcos-ts/crypto'
+import {
+  type Answered,
+  checkAnswers,
+  hasSchemas,
+  UNLESS_SCHEMAS,
+} from '@bcos-ts/fixtures/rpc/openrpc'
+import { recordedBlocks } from '@bcos-ts/fixtures/rpc/recorded-chain'
+import { TestService } from '@bcos-ts/fixtures/rpc/service'
 import { type Block, logBloom, versionRules } from '@bcos-ts/protocol/internal'
 import { JsonRpcProvider } from 'ethers'
 import { createPublicClient, http as overHttp } from 'viem'
@@ -22,9 +30,6 @@ import { JsonRpc } from '../src/index.ts'
 import type { JsonRpcOptions } from '../src/json-rpc.ts'
 import type { RpcServices } from '../src/method.ts'
 import { WebSocketListener } from '../src/websocket.ts'
-import { type Answered, checkAnswers, hasSchemas, UNLESS_SCHEMAS } from './openrpc.ts'
-import { recordedBlocks } from './recorded-chain.ts'
-import { TestService } from './service.ts'
 
 const answers: Answered[] = []
 const cleanups: (() => unknown)[] = []

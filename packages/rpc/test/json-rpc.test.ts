@@ -1,12 +1,12 @@
 import { BcosError, InvariantViolation } from '@bcos-ts/common/internal'
+import { SEALERS, TestService } from '@bcos-ts/fixtures/rpc/service'
+import { readVectors } from '@bcos-ts/fixtures/rpc/vectors'
 import { isJsonObject } from '@bcos-ts/protocol/internal/json'
 import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { RpcError } from '../src/errors.ts'
 import type { RpcCaller } from '../src/method.ts'
 import { ask, type Exchange, HTTP_CALLER, rpcOf } from './rpc.ts'
-import { SEALERS, TestService } from './service.ts'
-import { readVectors } from './vectors.ts'
 
 interface HttpExchange {
   readonly label: string

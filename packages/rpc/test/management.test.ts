@@ -1,3 +1,5 @@
+import { TestService } from '@bcos-ts/fixtures/rpc/service'
+import { readVectors } from '@bcos-ts/fixtures/rpc/vectors'
 import { compactJson, type JsonObject, type JsonValue } from '@bcos-ts/protocol/internal/json'
 import type {
   GroupManagement,
@@ -6,8 +8,6 @@ import type {
 } from '@bcos-ts/protocol/internal/ports'
 import { describe, expect, it } from 'vitest'
 import { ask, type Exchange, HTTP_CALLER, rpcOf } from './rpc.ts'
-import { TestService } from './service.ts'
-import { readVectors } from './vectors.ts'
 
 /** Answers with what the reference answered; what is asked of it is kept. */
 class ScriptedManagement implements NodeManagement, GroupManagement {

@@ -1,8 +1,8 @@
+import { readVectors } from '@bcos-ts/fixtures/rpc/vectors'
 import * as added from '@bcos-ts/protocol/internal/methods'
 import { INDEX_METHODS } from '@bcos-ts/protocol/internal/ports'
 import { describe, expect, it } from 'vitest'
 import { isOfGroup, methods } from '../src/methods/index.ts'
-import { readVectors } from './vectors.ts'
 
 interface DeclaredMethod {
   readonly method: string

@@ -1,6 +1,6 @@
+import { TestService } from '@bcos-ts/fixtures/rpc/service'
 import { expect, it } from 'vitest'
 import { ask, rpcOf } from './rpc.ts'
-import { TestService } from './service.ts'
 
 it('tells which engines compute, in a field of its own beside those of the reference', async () => {
   const node = new TestService()

@@ -1,12 +1,12 @@
 import { inflateSync } from 'node:zlib'
 import { guomiSuite } from '@bcos-ts/crypto'
+import { recordedBlocks } from '@bcos-ts/fixtures/rpc/recorded-chain'
+import { SEALERS, TestService } from '@bcos-ts/fixtures/rpc/service'
+import { readVectors } from '@bcos-ts/fixtures/rpc/vectors'
 import { versionRules } from '@bcos-ts/protocol'
 import { compactJson, type JsonObject } from '@bcos-ts/protocol/internal/json'
 import { describe, expect, it } from 'vitest'
-import { recordedBlocks } from './recorded-chain.ts'
 import { ask, type Exchange, HTTP_CALLER, rpcOf } from './rpc.ts'
-import { SEALERS, TestService } from './service.ts'
-import { readVectors } from './vectors.ts'
 
 const chains = [
   { name: 'standard', file: 'blocks-standard.json', service: new TestService() },

@@ -1,8 +1,8 @@
 import { silentLogger } from '@bcos-ts/common'
+import { suite, type TestService } from '@bcos-ts/fixtures/rpc/service'
 import type { JsonObject, JsonValue } from '@bcos-ts/protocol/internal/json'
 import { JsonRpc } from '../src/json-rpc.ts'
 import type { RpcCaller, RpcServices } from '../src/method.ts'
-import { suite, type TestService } from './service.ts'
 
 export const HTTP_CALLER: RpcCaller = { refusals: 'now' }
 

@@ -1,6 +1,9 @@
 import { to0x } from '@bcos-ts/common'
 import { eventually } from '@bcos-ts/common/internal/testing'
 import { inlineSignatureBatches, type SignatureBatches } from '@bcos-ts/crypto/internal'
+import { recordedBlocks } from '@bcos-ts/fixtures/rpc/recorded-chain'
+import { suite, TestService } from '@bcos-ts/fixtures/rpc/service'
+import { readVectors } from '@bcos-ts/fixtures/rpc/vectors'
 import { ChannelType } from '@bcos-ts/protocol/channel'
 import { encodeSigned, signTransaction, type Transaction } from '@bcos-ts/protocol/internal'
 import { type JsonObject, styledJson } from '@bcos-ts/protocol/internal/json'
@@ -13,10 +16,7 @@ import type { RpcCaller } from '../src/method.ts'
 import { receiptText } from '../src/views/receipt-bytes.ts'
 import { receiptView } from '../src/views/receipt.ts'
 import { channelNodes } from './channel.ts'
-import { recordedBlocks } from './recorded-chain.ts'
 import { ask, rpcOf } from './rpc.ts'
-import { suite, TestService } from './service.ts'
-import { readVectors } from './vectors.ts'
 
 interface Refusal {
   readonly label: string

@@ -1,4 +1,5 @@
 import { silentLogger } from '@bcos-ts/common'
+import { suite, TestService } from '@bcos-ts/fixtures/rpc/service'
 import { ChannelType } from '@bcos-ts/protocol/channel'
 import type { CallResult } from '@bcos-ts/protocol/internal/ports'
 import { describe, expect, it } from 'vitest'
@@ -6,7 +7,6 @@ import { JsonRpc } from '../src/json-rpc.ts'
 import { Turns } from '../src/turns.ts'
 import { channelNodes } from './channel.ts'
 import { HTTP_CALLER } from './rpc.ts'
-import { suite, TestService } from './service.ts'
 
 const REQUEST = '{"jsonrpc":"2.0","method":"getBlockNumber","params":[1],"id":1}'
 

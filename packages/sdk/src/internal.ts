@@ -67,3 +67,7 @@ export {
   TransactionRefusedError,
   UnknownFunctionError,
 } from './errors.ts'
+export { withUnknownOutcome } from './client/unknown-outcome.ts'
+export { inclusionOf, rememberSigners, summaryOf } from './evidence/contents.ts'
+export { readAnswer, requestText } from './transports/json-rpc.ts'
+export type { TrustedPoint } from './verify/verify-init.ts'

@@ -1,6 +1,6 @@
 import { toHex } from '@bcos-ts/common'
+import { compileText } from '@bcos-ts/solidity'
 import { describe, expect, it } from 'vitest'
-import { compileText } from '../../solidity/src/compile.ts'
 import { RpcError } from '../src/errors.ts'
 import { Contract, encodeInput, httpTransport } from '../src/index.ts'
 import { devChain, SUITES } from './dev-chain.ts'

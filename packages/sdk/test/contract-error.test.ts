@@ -1,9 +1,9 @@
 import { createRequire } from 'node:module'
 import { fromHex } from '@bcos-ts/common'
 import { guomiSuite, standardSuite } from '@bcos-ts/crypto'
+import { runSolc } from '@bcos-ts/fixtures/solidity/solc'
 import { type AbiItem, encodeAbi, encodeCall, selectorOf } from '@bcos-ts/protocol/abi'
 import { beforeAll, describe, expect, it } from 'vitest'
-import { runSolc } from '../../solidity/test/solc.ts'
 import { Contract, decodeContractError, decodeInput, generateAccount } from '../src/index.ts'
 import { setup } from './support.ts'
 

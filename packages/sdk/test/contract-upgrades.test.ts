@@ -1,7 +1,7 @@
 /** The events of a proxy whose second version has changed them. */
 import type { SuiteName } from '@bcos-ts/crypto'
+import { compileText } from '@bcos-ts/solidity'
 import { beforeAll, describe, expect, it } from 'vitest'
-import { compileText } from '../../solidity/src/compile.ts'
 import {
   type Abi,
   type Client,

@@ -1,9 +1,9 @@
 import { createRequire } from 'node:module'
 import { fromHex } from '@bcos-ts/common'
 import { standardSuite } from '@bcos-ts/crypto'
+import { runSolc } from '@bcos-ts/fixtures/solidity/solc'
 import { type AbiItem, parseAbi } from '@bcos-ts/protocol/abi'
 import { describe, expect, expectTypeOf, it } from 'vitest'
-import { runSolc } from '../../solidity/test/solc.ts'
 import { Contract, generateAccount, type ResumableEvent } from '../src/index.ts'
 import { setup } from './support.ts'
 

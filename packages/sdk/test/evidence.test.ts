@@ -4,6 +4,8 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { bytesToBigInt, fromHex, startAll, stopAll, to0x } from '@bcos-ts/common'
 import { createNodeSuites } from '@bcos-ts/crypto/node'
+import { recoverEachSignatureOnce } from '@bcos-ts/fixtures/sdk/known-signers'
+import older from '@bcos-ts/fixtures/sdk/vectors/older-evidence.json' with { type: 'json' }
 import { memoryNodes, type MemoryNodesInit } from '@bcos-ts/node/internal'
 import {
   decodeHeader,
@@ -33,8 +35,6 @@ import {
   verifyEvidence,
 } from '../src/index.ts'
 import { exportReport } from '../src/internal.ts'
-import older from '../vectors/older-evidence.json' with { type: 'json' }
-import { recoverEachSignatureOnce } from './known-signers.ts'
 import { atEnd, NOTES_ABI, notesCode } from './support.ts'
 
 recoverEachSignatureOnce()

@@ -1,4 +1,5 @@
 import { fromHex, fromUtf8 } from '@bcos-ts/common/internal'
+import vectors from '@bcos-ts/fixtures/protocol/vectors/channel-frames.json' with { type: 'json' }
 import {
   type ChannelFrame,
   ChannelFrameDecoder,
@@ -8,7 +9,6 @@ import {
   PUSH_SEQ,
   splitTopic,
 } from '@bcos-ts/protocol/internal/channel'
-import vectors from '../../protocol/vectors/channel-frames.json' with { type: 'json' }
 import { PushLink, type PushLinkOptions } from '../src/transports/frames/push-link.ts'
 import type { WireHandler } from '../src/transports/frames/wire.ts'
 

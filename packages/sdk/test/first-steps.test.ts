@@ -2,8 +2,8 @@
 import { createRequire } from 'node:module'
 import { to0x } from '@bcos-ts/common'
 import { standardSuite } from '@bcos-ts/crypto'
+import { runSolc } from '@bcos-ts/fixtures/solidity/solc'
 import { describe, expect, expectTypeOf, it } from 'vitest'
-import { runSolc } from '../../solidity/test/solc.ts'
 import {
   accountOf,
   addressOf,

@@ -1,8 +1,8 @@
 /** Old events come from the index of the node, and are the same as those of the receipts. */
 import { recordOf, to0x, utf8 } from '@bcos-ts/common/internal'
 import { standardSuite } from '@bcos-ts/crypto'
+import { compileText } from '@bcos-ts/solidity'
 import { beforeAll, beforeEach, describe, expect, it } from 'vitest'
-import { compileText } from '../../solidity/src/compile.ts'
 import { RpcError } from '../src/errors.ts'
 import { type ClientInit, Contract, httpTransport, type ResumableEvent } from '../src/index.ts'
 import { devChain } from './dev-chain.ts'

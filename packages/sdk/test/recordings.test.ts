@@ -2,10 +2,10 @@
 import { fromHex, fromUtf8, toHex, utf8 } from '@bcos-ts/common/internal'
 import { until } from '@bcos-ts/common/internal/testing'
 import { standardSuite } from '@bcos-ts/crypto'
+import exchanges from '@bcos-ts/fixtures/rpc/vectors/exchanges.json' with { type: 'json' }
+import methods from '@bcos-ts/fixtures/rpc/vectors/methods.json' with { type: 'json' }
 import { ChannelType, splitTopic } from '@bcos-ts/protocol/channel'
 import { describe, expect, it } from 'vitest'
-import exchanges from '../../rpc/vectors/exchanges.json' with { type: 'json' }
-import methods from '../../rpc/vectors/methods.json' with { type: 'json' }
 import { AmopClient, Client, type EventLog, type Transport } from '../src/index.ts'
 import { readFullyProvenReceipt } from '../src/json/proof.ts'
 import { FakeNode, recorded, textOf } from './fake-node.ts'

@@ -3,10 +3,10 @@ import { Buffer } from 'node:buffer'
 import { deflateSync, inflateSync } from 'node:zlib'
 import { to0x } from '@bcos-ts/common'
 import { until } from '@bcos-ts/common/internal/testing'
+import { keepsFields, uncoveredAlterations } from '@bcos-ts/fixtures/common/alterations'
+import { standardSuite } from '@bcos-ts/fixtures/crypto/fast-suites'
 import { merkleLeaf } from '@bcos-ts/protocol'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { keepsFields, uncoveredAlterations } from '../../common/test/alterations.ts'
-import { standardSuite } from '../../crypto/test/fast-suites.ts'
 import { rememberSigners } from '../src/evidence/contents.ts'
 import {
   type BlockHeaderView,

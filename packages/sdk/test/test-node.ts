@@ -12,6 +12,7 @@ import {
   type Timers,
 } from '@bcos-ts/common/internal'
 import type { SuiteName } from '@bcos-ts/crypto'
+import certificates from '@bcos-ts/fixtures/rpc/vectors/certificates.json' with { type: 'json' }
 import { P2pHost, type PeerIdentity } from '@bcos-ts/network'
 import { createMemoryHub, type MemoryHub, memoryTransport } from '@bcos-ts/network/memory'
 import type {
@@ -26,7 +27,6 @@ import { JsonRpc } from '@bcos-ts/rpc'
 import { HttpServer } from '@bcos-ts/rpc/http'
 import { ChannelServer, type ClientListener, TlsListener } from '@bcos-ts/rpc/internal/channel'
 import { WebSocketListener } from '@bcos-ts/rpc/websocket'
-import certificates from '../../rpc/vectors/certificates.json' with { type: 'json' }
 import { SEALER, suiteOf, type TestGroup } from './test-chain.ts'
 
 export interface TestNodeInit {

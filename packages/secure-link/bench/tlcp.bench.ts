@@ -10,11 +10,15 @@ import {
   encodeName,
   makeCertificate,
 } from '@bcos-ts/crypto/internal/certificate'
+import { compare } from '@bcos-ts/fixtures/common/compare'
+import {
+  START_MS,
+  testAuthority,
+  testMember,
+} from '@bcos-ts/fixtures/secure-link/tlcp-certificates'
 import { afterAll } from 'vitest'
-import { compare } from '../../common/test/compare.ts'
 import type { SuiteName } from '../src/national/profile.ts'
 import { connectTlcp, createTlcpServer, readTlcpCredentials } from '../src/tlcp/index.ts'
-import { START_MS, testAuthority, testMember } from '../test/tlcp-certificates.ts'
 
 const BULK_BYTES = 4 * 2 ** 20
 const bulk = new Uint8Array(BULK_BYTES)

@@ -2,8 +2,8 @@ import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { bigIntToBytes, concatBytes, type RandomSource, utf8 } from '@bcos-ts/common'
 import { sm3 } from '@bcos-ts/crypto/sm3'
+import type { TestMember } from '@bcos-ts/fixtures/secure-link/tlcp-certificates'
 import type { SuiteName } from '../src/national/profile.ts'
-import type { TestMember } from './tlcp-certificates.ts'
 
 /** A link between this package and another implementation. */
 export interface RecordedLink {

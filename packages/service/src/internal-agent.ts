@@ -169,3 +169,6 @@ function isCurrent(session: Session): boolean {
   }
   return session.service?.isInPlace === true
 }
+export { InvoiceStop } from './api/fields.ts'
+export { readList } from './lists/reading/file.ts'
+export { readPayments } from './lists/reading/payments.ts'

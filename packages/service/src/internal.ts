@@ -24,15 +24,23 @@ export type { InvoiceFlags } from './commands/invoices.ts'
 export type { MemberContext } from './commands/member-context.ts'
 /** The commands of a member. */
 export { commands }
-export type { DecimalMark } from './chain/typed-amount.ts'
+export { type DecimalMark, typedUnits } from './chain/typed-amount.ts'
 /** Exported for tests, which patch this class to delay the payments of a payment list. */
 export { Operations } from './operations/operations.ts'
 export { restoreJournal } from './operations/restore-journal.ts'
 export { encryptJournal } from './operations/encrypt-journal.ts'
-export type {
-  Explanation,
-  InvoiceReason,
-  ListReason,
-  PaymentReason,
-  Reason,
+export {
+  explain,
+  type Explanation,
+  type InvoiceReason,
+  type ListReason,
+  type PaymentReason,
+  type Reason,
+  REFUSALS,
 } from './refusals/reasons.ts'
+export { SHIPPED } from './chain/shipped-data.ts'
+export type { GroupNames } from './lists/reading/payments.ts'
+export { digestOf } from './store/digest.ts'
+export { Journal, padded } from './store/journal.ts'
+export { Keys } from './store/keys.ts'
+export { newAccountKey } from './store/new-account-key.ts'

@@ -2,11 +2,11 @@ import { rmSync } from 'node:fs'
 import { join } from 'node:path'
 import { systemTimers } from '@bcos-ts/common'
 import { until } from '@bcos-ts/common/internal/testing'
+import { GROUP as group, type Members, startMembers } from '@bcos-ts/fixtures/service/members'
+import { expectBalance, HoldingLink, quickTime, write } from '@bcos-ts/fixtures/service/set-up'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import type { Actor } from '../src/index.ts'
 import { type ApprovalRule, ServiceClient } from '../src/internal.ts'
-import { GROUP as group, type Members, startMembers } from './members.ts'
-import { expectBalance, HoldingLink, quickTime, write } from './support.ts'
 
 const actor = (name: string, isPerson = true): Actor => ({
   name,

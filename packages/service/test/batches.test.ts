@@ -1,14 +1,14 @@
 // @module-tag system
 import { cpSync, renameSync, rmSync } from 'node:fs'
 import { until } from '@bcos-ts/common/internal/testing'
+import { GROUP as group, type Members, startMembers } from '@bcos-ts/fixtures/service/members'
+import { cancelLatest, interruptedAfter } from '@bcos-ts/fixtures/service/run-command'
+import { quickTime, write } from '@bcos-ts/fixtures/service/set-up'
 import { memberPath } from '@bcos-ts/shell/internal'
 import { Prng } from '@bcos-ts/testing/simulator'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import type { Actor } from '../src/index.ts'
 import { type Api, type ListBatch, LOCAL_ACTOR, ServiceClient } from '../src/internal.ts'
-import { GROUP as group, type Members, startMembers } from './members.ts'
-import { cancelLatest, interruptedAfter } from './run-command.ts'
-import { quickTime, write } from './support.ts'
 import { payUnbatchedRow } from './unbatched-rows.ts'
 
 type Options = Partial<Api['payList'][0]>

@@ -1,4 +1,6 @@
 import { to0x } from '@bcos-ts/common'
+import { GROUP as group, type Members, startMembers } from '@bcos-ts/fixtures/service/members'
+import { expectBalance, quickTime, write } from '@bcos-ts/fixtures/service/set-up'
 import {
   HIDDEN_ASSET_ADDRESS,
   createBackedAsset,
@@ -15,11 +17,9 @@ import {
 } from '@bcos-ts/sdk/internal'
 import { compileText } from '@bcos-ts/solidity'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import { compileShipped } from '../programs/compile-contracts.ts'
 import { SHIPPED } from '../src/chain/shipped-data.ts'
 import type { ServiceClient } from '../src/internal.ts'
-import { compileShipped } from './compile-contracts.ts'
-import { GROUP as group, type Members, startMembers } from './members.ts'
-import { expectBalance, quickTime, write } from './support.ts'
 
 /** Its deployer changes its decimals at will. It answers `false` to a payment above the balance. */
 const TOKEN = `pragma solidity ^0.6.0;

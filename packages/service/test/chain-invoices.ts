@@ -1,9 +1,9 @@
+import type { Members } from '@bcos-ts/fixtures/service/members'
 /** The development chain has no documents, so tests create the invoices of `seller` to `buyer` in the contracts. */
 import { Connection } from '../src/chain/connection.ts'
 import { ensureShared } from '../src/chain/shipped.ts'
 import { claimCount } from '../src/invoices/claims.ts'
 import { keptKey, sealTerms } from '../src/invoices/sealed-terms.ts'
-import type { Members } from './members.ts'
 
 export type ChainInvoices = Awaited<ReturnType<typeof chainInvoices>>
 

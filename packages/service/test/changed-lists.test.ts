@@ -1,13 +1,13 @@
 // @module-tag system
 import { rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { GROUP as group, type Members, startMembers } from '@bcos-ts/fixtures/service/members'
+import { cancelLatest, interruptedAfter, runCommand } from '@bcos-ts/fixtures/service/run-command'
+import { quickTime, write } from '@bcos-ts/fixtures/service/set-up'
 import { memberPath } from '@bcos-ts/shell/internal'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import type { ListOptions } from '../src/commands/lists/pay.ts'
 import { commands, type ServiceClient } from '../src/internal.ts'
-import { GROUP as group, type Members, startMembers } from './members.ts'
-import { cancelLatest, interruptedAfter, runCommand } from './run-command.ts'
-import { quickTime, write } from './support.ts'
 import { type TestCell, workbookOf } from './workbooks.ts'
 
 let members: Members

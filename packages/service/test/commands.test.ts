@@ -2,15 +2,15 @@
 import { Buffer } from 'node:buffer'
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { GROUP as group, type Members, startMembers } from '@bcos-ts/fixtures/service/members'
+import { runCommand } from '@bcos-ts/fixtures/service/run-command'
+import { expectBalance, write } from '@bcos-ts/fixtures/service/set-up'
 import { memberPath } from '@bcos-ts/shell/internal'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import type { ListOptions } from '../src/commands/lists/pay.ts'
 import { pendingKey } from '../src/commands/pending-key.ts'
 import { commands, type MemberContext, ServiceClient } from '../src/internal.ts'
 import { digestOf } from '../src/store/digest.ts'
-import { GROUP as group, type Members, startMembers } from './members.ts'
-import { runCommand } from './run-command.ts'
-import { expectBalance, write } from './support.ts'
 import { payUnbatchedRow } from './unbatched-rows.ts'
 
 let members: Members

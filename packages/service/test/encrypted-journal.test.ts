@@ -1,7 +1,7 @@
 import { cpSync, mkdirSync, readdirSync, renameSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
+import { createTestMember } from '@bcos-ts/fixtures/shell/encrypted-member'
 import { expect, it } from 'vitest'
-import { createTestMember } from '../../shell/test/encrypted-member.ts'
 import { encryptJournal } from '../src/operations/encrypt-journal.ts'
 import { InvoiceIndex } from '../src/operations/invoice-index.ts'
 import { openMigratedJournal } from '../src/operations/migrate-journal.ts'

@@ -1,14 +1,14 @@
 /** The journal has payments for invoices that are still open: prepayments, and rows of lists without a batch. */
 import { rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { type Members, startMembers } from '@bcos-ts/fixtures/service/members'
+import { runCommand } from '@bcos-ts/fixtures/service/run-command'
+import { expectBalance, write } from '@bcos-ts/fixtures/service/set-up'
 import { memberPath } from '@bcos-ts/shell/internal'
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import { commands, type ServiceClient } from '../src/internal.ts'
 import { digestOf } from '../src/store/digest.ts'
 import { type ChainInvoices, chainInvoices } from './chain-invoices.ts'
-import { type Members, startMembers } from './members.ts'
-import { runCommand } from './run-command.ts'
-import { expectBalance, write } from './support.ts'
 import { payUnbatchedRow } from './unbatched-rows.ts'
 
 let members: Members

@@ -1,10 +1,10 @@
 import { recordOf } from '@bcos-ts/common/internal'
+import { type Members, startMembers } from '@bcos-ts/fixtures/service/members'
+import { write } from '@bcos-ts/fixtures/service/set-up'
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import { Connection } from '../src/chain/connection.ts'
 import type { Group } from '../src/chain/group.ts'
 import { findShared } from '../src/chain/shipped.ts'
-import { type Members, startMembers } from './members.ts'
-import { write } from './support.ts'
 
 let members: Members
 const connections: Connection[] = []

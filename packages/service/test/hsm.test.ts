@@ -3,13 +3,18 @@ import { mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'nod
 import { join } from 'node:path'
 import { until } from '@bcos-ts/common/internal/testing'
 import { standardSuite } from '@bcos-ts/crypto'
+import {
+  createSoftToken,
+  HAS_OPENSC,
+  SOFTHSM,
+  SOFTHSM_HINT,
+} from '@bcos-ts/fixtures/crypto/soft-token'
+import { GROUP as group, startMembers } from '@bcos-ts/fixtures/service/members'
+import { expectBalance, write } from '@bcos-ts/fixtures/service/set-up'
 import { expect, it, onTestFinished } from 'vitest'
-import { createSoftToken, HAS_OPENSC, SOFTHSM, SOFTHSM_HINT } from '../../crypto/test/soft-token.ts'
 import { Connection } from '../src/chain/connection.ts'
 import { createdAssets, publishViewingKeys } from '../src/chain/new-assets.ts'
 import { Keys } from '../src/store/keys.ts'
-import { GROUP as group, startMembers } from './members.ts'
-import { expectBalance, write } from './support.ts'
 
 it.skipIf(SOFTHSM === undefined || !HAS_OPENSC)(
   `an HSM that is down stops only its own account, also after a restart${SOFTHSM_HINT}`,

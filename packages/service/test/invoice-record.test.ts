@@ -1,13 +1,13 @@
 // @module-tag system
 /** The record of an invoice as a table: its state, the place of its number, the amount, and a change while a request waits. */
 import { rmSync } from 'node:fs'
+import { GROUP as group, type Members, startMembers } from '@bcos-ts/fixtures/service/members'
+import { quickTime, write } from '@bcos-ts/fixtures/service/set-up'
 import { memberPath } from '@bcos-ts/shell/internal'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { problemOf } from '../src/errors.ts'
 import { type Problem, type Requests, ServiceClient } from '../src/internal.ts'
 import { type ChainInvoices, chainInvoices } from './chain-invoices.ts'
-import { GROUP as group, type Members, startMembers } from './members.ts'
-import { quickTime, write } from './support.ts'
 
 let members: Members
 let chain: ChainInvoices

@@ -1,11 +1,14 @@
 /** The development chain has no documents, so these invoices are created in the contracts. The member test sends and confirms real ones. */
 import { fromHex, toHex } from '@bcos-ts/common'
+import { deployer } from '@bcos-ts/fixtures/node/memory-chain'
+import { GROUP as group, type Members, startMembers } from '@bcos-ts/fixtures/service/members'
+import { runCommand } from '@bcos-ts/fixtures/service/run-command'
+import { expectBalance, quickTime, write } from '@bcos-ts/fixtures/service/set-up'
 import { devAccountOf } from '@bcos-ts/node/internal'
 import { HIDDEN_ASSET_ADDRESS, HiddenWallet } from '@bcos-ts/privacy'
 import { selectorOf } from '@bcos-ts/protocol/abi'
 import { accountOf, httpTransport, type NativeCall, Permission } from '@bcos-ts/sdk'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { deployer } from '../../node/test/memory-chain.ts'
 import { Connection } from '../src/chain/connection.ts'
 import { foldedNumber } from '../src/chain/invoice-numbers.ts'
 import { ensureShared } from '../src/chain/shipped.ts'
@@ -20,9 +23,6 @@ import { claimOf } from '../src/invoices/claims.ts'
 import { deliveryOf, expiryAfter } from '../src/invoices/deliveries.ts'
 import { blindingOf, keptKey, openTerms, sealTerms } from '../src/invoices/sealed-terms.ts'
 import STORED from './invoice-terms-v1.json' with { type: 'json' }
-import { GROUP as group, type Members, startMembers } from './members.ts'
-import { runCommand } from './run-command.ts'
-import { expectBalance, quickTime, write } from './support.ts'
 
 const TERMS = { invoiceNumber: '发票 7', dueDate: '2027-03-31', units: 100n, assetId: 'hidden:cny' }
 const [DOCUMENT, SALT] = [new Uint8Array(32), '11'.repeat(32)]

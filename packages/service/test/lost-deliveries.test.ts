@@ -1,10 +1,10 @@
 // @module-tag system
 /** The receiver's group goes back to the same backup again and again, while the payer's group keeps its blocks. */
 import { brotliDecompressSync } from 'node:zlib'
+import { GROUP as group } from '@bcos-ts/fixtures/service/members'
 import { knownCiphers } from '@bcos-ts/shell/internal/secrets'
 import { expect, it, onTestFinished } from 'vitest'
 import { commands } from '../src/internal.ts'
-import { GROUP as group } from './members.ts'
 import { packed, read, start, type Stored } from './stored-members.ts'
 import { TwoGroups } from './transfer-support.ts'
 

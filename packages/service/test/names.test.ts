@@ -2,6 +2,8 @@
 /** A name means one thing, whatever other members and unnamed keys do. */
 import { rmSync, writeFileSync } from 'node:fs'
 import { systemClock } from '@bcos-ts/common'
+import { GROUP as group, type Members, startMembers } from '@bcos-ts/fixtures/service/members'
+import { expectBalance, quickTime, write } from '@bcos-ts/fixtures/service/set-up'
 import { startDevNode } from '@bcos-ts/node'
 import {
   createBackedAsset,
@@ -32,8 +34,6 @@ import { Parties } from '../src/chain/parties.ts'
 import { abiOf, creationOf, ensureShared, findShared } from '../src/chain/shipped.ts'
 import type { NamedMember } from '../src/index.ts'
 import type { ServiceClient } from '../src/internal.ts'
-import { GROUP as group, type Members, startMembers } from './members.ts'
-import { expectBalance, quickTime, write } from './support.ts'
 
 let members: Members
 let [bank, shop, rival] = [] as ServiceClient[] as [ServiceClient, ServiceClient, ServiceClient]

@@ -2,15 +2,15 @@
 import { cpSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { until } from '@bcos-ts/common/internal/testing'
+import { GROUP as group, type Members, startMembers } from '@bcos-ts/fixtures/service/members'
+import { interruptedAfter, runCommand } from '@bcos-ts/fixtures/service/run-command'
+import { quickTime, write } from '@bcos-ts/fixtures/service/set-up'
 import { changeGuardDoubts, doubtsAboutGuards, memberPath } from '@bcos-ts/shell/internal'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import type { GuardsReview } from '../src/call.ts'
 import type { GuardsVersion } from '../src/host.ts'
 import type { Actor, ServiceInit } from '../src/index.ts'
 import { commands, LOCAL_ACTOR, ServiceClient, ServiceGateway } from '../src/internal.ts'
-import { GROUP as group, type Members, startMembers } from './members.ts'
-import { interruptedAfter, runCommand } from './run-command.ts'
-import { quickTime, write } from './support.ts'
 
 const knownActors: readonly Actor[] = ['ann', 'bo'].map((name) => ({
   name,

@@ -3,12 +3,12 @@ import { cpSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } 
 import { join } from 'node:path'
 import { fromHex, isBcosError, toHex, utf8 } from '@bcos-ts/common'
 import { until } from '@bcos-ts/common/internal/testing'
+import { GROUP as group, type Members, startMembers } from '@bcos-ts/fixtures/service/members'
+import { expectBalance, HoldingLink, quickTime, write } from '@bcos-ts/fixtures/service/set-up'
 import { decodeTransaction } from '@bcos-ts/protocol'
 import { generateAccount } from '@bcos-ts/sdk'
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it, vi } from 'vitest'
 import { restoreJournal, type ServiceClient } from '../src/internal.ts'
-import { GROUP as group, type Members, startMembers } from './members.ts'
-import { expectBalance, HoldingLink, quickTime, write } from './support.ts'
 
 let members: Members
 let bank: ServiceClient

@@ -3,13 +3,13 @@ import { readdirSync, readFileSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
 import { systemClock, systemTimers } from '@bcos-ts/common'
 import { until } from '@bcos-ts/common/internal/testing'
+import { GROUP as group, type Members, startMembers } from '@bcos-ts/fixtures/service/members'
+import { expectBalance, type quickTime, write } from '@bcos-ts/fixtures/service/set-up'
 import { httpTransport, NoConnectionError, RpcError } from '@bcos-ts/sdk/internal'
 import { afterEach, beforeEach, expect, it, onTestFinished, vi } from 'vitest'
 import type { ServiceClient } from '../src/internal.ts'
 import { Journal } from '../src/store/journal.ts'
-import { GROUP as group, type Members, startMembers } from './members.ts'
 import { writeRaw } from './raw-journal.ts'
-import { expectBalance, type quickTime, write } from './support.ts'
 
 const time: typeof quickTime = {
   nowMs: () => systemClock.nowMs(),

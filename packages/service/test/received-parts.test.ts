@@ -1,12 +1,12 @@
 // @module-tag system
 /** What the owner of an invoice knows of its debtor's payments, on the chain of `stored-invoices.test.ts`. */
 import { brotliDecompressSync } from 'node:zlib'
+import { GROUP as group } from '@bcos-ts/fixtures/service/members'
+import { HoldingLink, quickTime, write } from '@bcos-ts/fixtures/service/set-up'
 import { knownCiphers } from '@bcos-ts/shell/internal/secrets'
 import { expect, it, onTestFinished } from 'vitest'
 import { ServiceClient } from '../src/internal.ts'
-import { GROUP as group } from './members.ts'
 import { packed, PEOPLE, read, start, type Stored } from './stored-members.ts'
-import { HoldingLink, quickTime, write } from './support.ts'
 
 const stored = read(new URL('fixtures/invoices-0.5.0.json.br', import.meta.url))
 const money = { to: 'seller', amount: '1', asset: 'eur' }

@@ -1,4 +1,6 @@
 import { until } from '@bcos-ts/common/internal/testing'
+import { GROUP as group, type Members, startMembers } from '@bcos-ts/fixtures/service/members'
+import { expectBalance, quickTime, write } from '@bcos-ts/fixtures/service/set-up'
 import { hiddenAssetAuditor } from '@bcos-ts/privacy'
 import { readAccount } from '@bcos-ts/privacy/internal'
 import { publishedData, type SigningAccount } from '@bcos-ts/sdk/internal'
@@ -8,8 +10,6 @@ import type { Group } from '../src/chain/group.ts'
 import { abiOf, creationOf } from '../src/chain/shipped.ts'
 import type { ServiceClient } from '../src/internal.ts'
 import { Tidying } from '../src/offers/tidying.ts'
-import { GROUP as group, type Members, startMembers } from './members.ts'
-import { expectBalance, quickTime, write } from './support.ts'
 
 let members: Members
 let [bank, shop] = [] as ServiceClient[] as [ServiceClient, ServiceClient]

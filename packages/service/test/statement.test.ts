@@ -2,6 +2,8 @@
 import { renameSync, rmSync } from 'node:fs'
 import { recordOf, systemClock, systemTimers, to0x } from '@bcos-ts/common/internal'
 import { until } from '@bcos-ts/common/internal/testing'
+import { GROUP as group, startMembers } from '@bcos-ts/fixtures/service/members'
+import { write } from '@bcos-ts/fixtures/service/set-up'
 import { devAccountOf } from '@bcos-ts/node/internal'
 import {
   auditHiddenAsset,
@@ -23,8 +25,6 @@ import { statementFile, wholeStatement } from '../src/statements/files.ts'
 import { Period } from '../src/statements/period.ts'
 import { below, Journal } from '../src/store/journal.ts'
 import { Keys } from '../src/store/keys.ts'
-import { GROUP as group, startMembers } from './members.ts'
-import { write } from './support.ts'
 
 const members = await startMembers(['bank', 'shop', 'rival', 'regulator'])
 const { client } = members

@@ -1,3 +1,5 @@
+import { GROUP as group, type Members } from '@bcos-ts/fixtures/service/members'
+import { expectBalance, quickTime, write } from '@bcos-ts/fixtures/service/set-up'
 // @module-tag system
 /**
  * Release 0.5.0 has written the fixture. `buyer` owes `seller` these invoices, has prepaid 90 eur for INV-7009, and has a plain
@@ -17,9 +19,7 @@ import { knownCiphers } from '@bcos-ts/shell/internal/secrets'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { type Api, type Kind, type Operation, ServiceClient } from '../src/internal.ts'
 import { Journal } from '../src/store/journal.ts'
-import { GROUP as group, type Members } from './members.ts'
 import { PEOPLE, read, start } from './stored-members.ts'
-import { expectBalance, quickTime, write } from './support.ts'
 
 let members: Members
 let [bank, buyer, seller] = [] as ServiceClient[] as [ServiceClient, ServiceClient, ServiceClient]

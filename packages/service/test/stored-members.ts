@@ -9,6 +9,7 @@ import { dirname, join } from 'node:path'
 import { brotliCompressSync, brotliDecompressSync } from 'node:zlib'
 import { fromHex, systemClock, systemRandom, systemTimers, toHex, utf8 } from '@bcos-ts/common'
 import { createNodeSuites } from '@bcos-ts/crypto/node'
+import { type Members, membersAt } from '@bcos-ts/fixtures/service/members'
 import { memoryNodes } from '@bcos-ts/node/internal'
 import { withKeys } from '@bcos-ts/protocol/internal/ini'
 import { ChannelServer } from '@bcos-ts/rpc/channel'
@@ -16,7 +17,6 @@ import { HttpServer } from '@bcos-ts/rpc/http'
 import { WebSocketListener } from '@bcos-ts/rpc/websocket'
 import { unlockWith } from '@bcos-ts/shell/internal/secrets'
 import type { Actor, NamedMember } from '../src/index.ts'
-import { type Members, membersAt } from './members.ts'
 
 export interface Stored {
   /** The keys of `[extensions]` in both genesis files. */

@@ -1,12 +1,12 @@
 // @module-tag long
 import { fromHex } from '@bcos-ts/common'
 import { until } from '@bcos-ts/common/internal/testing'
+import { GROUP as group, SECOND_GROUP as toGroup } from '@bcos-ts/fixtures/service/members'
+import { write } from '@bcos-ts/fixtures/service/set-up'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { Connection } from '../src/chain/connection.ts'
 import { reportCall } from '../src/chain/links.ts'
 import { commands } from '../src/internal.ts'
-import { GROUP as group, SECOND_GROUP as toGroup } from './members.ts'
-import { write } from './support.ts'
 import { TwoGroups } from './transfer-support.ts'
 
 let all: TwoGroups

@@ -1,10 +1,10 @@
 // @module-tag system
 import { mkdirSync } from 'node:fs'
 import { until } from '@bcos-ts/common/internal/testing'
+import { GROUP as group, SECOND_GROUP as toGroup } from '@bcos-ts/fixtures/service/members'
+import { write } from '@bcos-ts/fixtures/service/set-up'
 import { memberPath, readLinkAlarms } from '@bcos-ts/shell/internal'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { GROUP as group, SECOND_GROUP as toGroup } from './members.ts'
-import { write } from './support.ts'
 import { TwoGroups } from './transfer-support.ts'
 
 const account = 'transfers'

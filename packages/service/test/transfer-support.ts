@@ -4,6 +4,9 @@
  */
 import { rmSync } from 'node:fs'
 import { recordOf, systemClock, systemTimers } from '@bcos-ts/common/internal'
+import { GROUP, type Members, SECOND_GROUP, startMembers } from '@bcos-ts/fixtures/service/members'
+import { runCommand } from '@bcos-ts/fixtures/service/run-command'
+import { HoldingLink, type quickTime, write } from '@bcos-ts/fixtures/service/set-up'
 import { INDEX_METHODS } from '@bcos-ts/protocol/internal/ports'
 import { memberPath } from '@bcos-ts/shell/internal'
 import type {
@@ -14,9 +17,6 @@ import type {
   ServiceClient,
   Transfer,
 } from '../src/internal.ts'
-import { GROUP, type Members, SECOND_GROUP, startMembers } from './members.ts'
-import { runCommand } from './run-command.ts'
-import { HoldingLink, type quickTime, write } from './support.ts'
 
 export type Name = 'bank' | 'shop' | 'mill' | 'spy'
 

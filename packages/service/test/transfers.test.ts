@@ -2,13 +2,13 @@
 import { Buffer } from 'node:buffer'
 import { fromHex, to0x } from '@bcos-ts/common'
 import { until } from '@bcos-ts/common/internal/testing'
+import { GROUP as group, SECOND_GROUP as toGroup } from '@bcos-ts/fixtures/service/members'
+import { write } from '@bcos-ts/fixtures/service/set-up'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { Connection } from '../src/chain/connection.ts'
 import { reportCall } from '../src/chain/links.ts'
 import { commands, type MemberContext, ServiceClient } from '../src/internal.ts'
 import { statementFile } from '../src/statements/files.ts'
-import { GROUP as group, SECOND_GROUP as toGroup } from './members.ts'
-import { write } from './support.ts'
 import { TwoGroups } from './transfer-support.ts'
 
 let all: TwoGroups

@@ -1,9 +1,9 @@
+import { write } from '@bcos-ts/fixtures/service/set-up'
 /**
  * Gives a chain and a journal the row of a payment list without a batch. Stored data have such rows, but no request creates one.
  * @module
  */
 import { type Api, Operations, type ServiceClient } from '../src/internal.ts'
-import { write } from './support.ts'
 
 const PREFIX = 'unbatched-'
 

@@ -1,8 +1,8 @@
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
+import { modeOf, OWNER_ONLY } from '@bcos-ts/fixtures/common/file-mode'
 import { afterAll, expect, it } from 'vitest'
-import { modeOf, OWNER_ONLY } from '../../common/test/file-mode.ts'
 import { readText, writeNew } from './files.ts'
 
 const folder = mkdtempSync(join(tmpdir(), 'bcos-ts-files-'))

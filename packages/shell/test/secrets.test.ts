@@ -6,6 +6,7 @@ import { dirname, join } from 'node:path'
 import { Readable } from 'node:stream'
 import { equalBytes, recordOf, systemRandom } from '@bcos-ts/common/internal'
 import { generateAccountKey, privateKeyToPem } from '@bcos-ts/crypto/key-file'
+import { createTestMember } from '@bcos-ts/fixtures/shell/encrypted-member'
 import { readText, writeNew } from '@bcos-ts/shell/internal'
 import {
   isPlainSecret,
@@ -15,7 +16,6 @@ import {
   sealPieces,
 } from '@bcos-ts/shell/internal/secrets'
 import { expect, it, onTestFinished } from 'vitest'
-import { createTestMember } from './encrypted-member.ts'
 
 const PEM = privateKeyToPem(generateAccountKey('secp256k1'))
 /** `keys/service.secret` with the text `secret`, for the data key `123456`. */

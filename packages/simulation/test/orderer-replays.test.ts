@@ -2,6 +2,15 @@
  * The adversaries that replay signed bytes, as a member of an orderer with PBFT. `ORDERER_SEEDS=1-200` runs other seeds.
  */
 import { concatBytes, toHex, utf8 } from '@bcos-ts/common'
+import { createOrderer } from '@bcos-ts/consensus/orderer'
+import {
+  Group,
+  keyOf,
+  memberOf,
+  type Options,
+  seedsOf,
+  typeOf,
+} from '@bcos-ts/fixtures/consensus/orderer/group'
 import { P2pModule, protocolIdOf } from '@bcos-ts/protocol/ports'
 import {
   createSimulatedSuite,
@@ -11,15 +20,6 @@ import {
   type Prng,
 } from '@bcos-ts/testing/internal/simulator'
 import { expect, it } from 'vitest'
-import { createOrderer } from '../../consensus/src/index.ts'
-import {
-  Group,
-  keyOf,
-  memberOf,
-  type Options,
-  seedsOf,
-  typeOf,
-} from '../../consensus/test/orderer/group.ts'
 import type { AdversaryKind } from '../src/adversaries/adversary.ts'
 import { ByzantineNode } from '../src/adversaries/byzantine-node.ts'
 import { Recordings } from '../src/adversaries/recordings.ts'

@@ -5,12 +5,12 @@ import { utf8 } from '@bcos-ts/common'
 import { standardSuite } from '@bcos-ts/crypto'
 import { createEntryCipher } from '@bcos-ts/crypto/entry-cipher'
 import { createNodeSuites, nodeBlockEngines } from '@bcos-ts/crypto/internal/node'
+import { compare } from '@bcos-ts/fixtures/common/compare'
 import type { StateTables, TableStorage } from '@bcos-ts/protocol/ports'
 import { cachedStorage, createBlockTables, createMemoryStorage } from '@bcos-ts/storage-crud'
 import { createLevelStorage } from '@bcos-ts/storage-crud/level'
 import { ClassicLevel } from 'classic-level'
 import { afterAll } from 'vitest'
-import { compare } from '../../common/test/compare.ts'
 
 const ROWS = 1000
 const folder = mkdtempSync(join(tmpdir(), 'bcos-ts-bench-'))

@@ -3,11 +3,11 @@ import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { standardSuite } from '@bcos-ts/crypto'
+import { compare } from '@bcos-ts/fixtures/common/compare'
 import type { StateTables, TableStorage } from '@bcos-ts/protocol/ports'
 import { cachedStorage, createBlockTables } from '@bcos-ts/storage-crud'
 import { createLevelStorage } from '@bcos-ts/storage-crud/level'
 import { afterAll } from 'vitest'
-import { compare } from '../../common/test/compare.ts'
 
 const folder = mkdtempSync(join(tmpdir(), 'bcos-ts-bench-'))
 afterAll(() => rmSync(folder, { recursive: true }))

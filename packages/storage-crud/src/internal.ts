@@ -24,3 +24,4 @@ export {
   LeaseLostError,
   OtherOwnerError,
 } from './server/server-errors.ts'
+export { sortLikeReference } from './tables/reference-sort.ts'

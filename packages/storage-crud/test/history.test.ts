@@ -3,6 +3,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { createEntryCipher } from '@bcos-ts/crypto/entry-cipher'
 import { createNodeSuites } from '@bcos-ts/crypto/node'
+import { grow, stateOf } from '@bcos-ts/fixtures/storage-crud/changing-rows'
 import { SystemTableName } from '@bcos-ts/protocol/internal'
 import type { TableStorage } from '@bcos-ts/protocol/ports'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
@@ -10,7 +11,6 @@ import { createLevelStorage } from '../src/drivers/level.ts'
 import { type HistoryInit, HistoryReader, withHistory } from '../src/history/index.ts'
 import { ReadCache } from '../src/history/read-cache.ts'
 import { createMemoryStorage } from '../src/index.ts'
-import { grow, stateOf } from './changing-rows.ts'
 
 const { standard: suite } = await createNodeSuites()
 

@@ -11,6 +11,16 @@ import { utf8 } from '@bcos-ts/common'
 import { until } from '@bcos-ts/common/internal/testing'
 import { standardSuite } from '@bcos-ts/crypto'
 import { createEntryCipher } from '@bcos-ts/crypto/entry-cipher'
+import { hasRocksDb, rocksDbNote } from '@bcos-ts/fixtures/storage-crud/rocks-library'
+import {
+  canMount,
+  empty,
+  fill,
+  mount,
+  mountNote,
+  unmount,
+} from '@bcos-ts/fixtures/storage-crud/small-disk'
+import { expectRowsOfPlainMap, INTERFACES } from '@bcos-ts/fixtures/storage-crud/table-model'
 import { SystemTableName } from '@bcos-ts/protocol/internal'
 import type { RowsOfKey, TableStorage, WriteBatch } from '@bcos-ts/protocol/ports'
 import {
@@ -23,9 +33,6 @@ import { describeByteStore, describeStorageEngine } from '@bcos-ts/testing/compl
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
 import { createRocksByteStore } from '../src/bytes/rocks-store.ts'
 import { copyDatabase } from '../src/maintenance.ts'
-import { hasRocksDb, rocksDbNote } from './rocks-library.ts'
-import { canMount, empty, fill, mount, mountNote, unmount } from './small-disk.ts'
-import { expectRowsOfPlainMap, INTERFACES } from './table-model.ts'
 
 let folder = ''
 let path = ''

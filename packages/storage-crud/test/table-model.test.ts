@@ -1,14 +1,14 @@
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
+import { expectKeysOfSortedList } from '@bcos-ts/fixtures/storage-crud/listed-keys'
+import { expectRowsOfPlainMap, INTERFACES } from '@bcos-ts/fixtures/storage-crud/table-model'
 import type { TableStorage } from '@bcos-ts/protocol/ports'
 import { cachedStorage, createMemoryStorage } from '@bcos-ts/storage-crud'
 import { checkedStore, createByteTables, createMemoryByteStore } from '@bcos-ts/storage-crud/bytes'
 import { withHistory } from '@bcos-ts/storage-crud/history'
 import { createLevelStorage } from '@bcos-ts/storage-crud/level'
 import { describe, it, onTestFinished } from 'vitest'
-import { expectKeysOfSortedList } from './listed-keys.ts'
-import { expectRowsOfPlainMap, INTERFACES } from './table-model.ts'
 
 const level = (path: string) => createLevelStorage({ path: join(path, 'rows') })
 

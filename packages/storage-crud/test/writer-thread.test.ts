@@ -1,21 +1,20 @@
-// @module-tag system
 import { existsSync, mkdtempSync, rmSync, symlinkSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { bytesToText, createLogger, systemRandom } from '@bcos-ts/common'
 import { until } from '@bcos-ts/common/internal/testing'
+// @module-tag system
+import { fileOf } from '@bcos-ts/fixtures/packages'
 import { SystemTableName } from '@bcos-ts/protocol/internal'
 import type { RowsOfKey, WriteBatch } from '@bcos-ts/protocol/ports'
 import { expect, it, onTestFinished } from 'vitest'
 import { createLevelStorage, diskRefusalOf } from '../src/drivers/level.ts'
 
 /** Threads run the built code. */
-const built = (name: string): string => new URL(`../../${name}.js`, import.meta.url).href
-
 /** Counts its batches in `shared[0]`, and ends after a batch when `shared[1]` is set. */
 const PROGRAM = `
-  import { serveThread } from '${built('common/dist/threads')}'
-  import { serveLevelWriter } from '${built('storage-crud/dist/drivers/level')}'
+  import { serveThread } from '${fileOf('common', 'dist/threads.js').href}'
+  import { serveLevelWriter } from '${fileOf('storage-crud', 'dist/drivers/level.js').href}'
   await serveThread(async ({ path, shared }) => {
     const writer = await serveLevelWriter({ path, blockFileBytes: 1 })
     return { ...writer, write: async (batch) => {

@@ -4,3 +4,5 @@
  */
 export * from './index.ts'
 export { mongoReports } from './report-database.ts'
+export { createConnection } from './connection.ts'
+export { headIdOf, type KeyDocument, ROWS } from './documents.ts'

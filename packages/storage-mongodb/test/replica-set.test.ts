@@ -5,6 +5,16 @@ import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { gunzipSync } from 'node:zlib'
 import { utf8ToText } from '@bcos-ts/common'
+import { expectKeysOfSortedList } from '@bcos-ts/fixtures/storage-crud/listed-keys'
+import {
+  Cluster,
+  hasMongo,
+  HOST,
+  MONGO_NOTE,
+  primaryOf,
+  type Server,
+} from '@bcos-ts/fixtures/storage-mongodb/cluster'
+import { addressAt, startStorage, startView } from '@bcos-ts/fixtures/storage-mongodb/databases'
 import { CellPacker, packedBatch } from '@bcos-ts/protocol/internal/cells'
 import {
   type DatabaseAddress,
@@ -13,9 +23,6 @@ import {
 } from '@bcos-ts/storage-mongodb/internal'
 import { BSON, type Document, MongoClient } from 'mongodb'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { expectKeysOfSortedList } from '../../storage-crud/test/listed-keys.ts'
-import { Cluster, hasMongo, HOST, MONGO_NOTE, primaryOf, type Server } from './cluster.ts'
-import { addressAt, startStorage, startView } from './databases.ts'
 import { FORMAT_1_FILE, FORMAT_1_ROWS } from './format-1.ts'
 import { Model, rowOf } from './random-blocks.ts'
 

@@ -1,14 +1,19 @@
 // @module-tag long
 /** Two shards behind a router. */
 import { silentLogger } from '@bcos-ts/common'
+import { expectRowsOfPlainMap, INTERFACES } from '@bcos-ts/fixtures/storage-crud/table-model'
+import { layCable } from '@bcos-ts/fixtures/storage-mongodb/cable'
+import { Cluster, hasMongo, MONGO_NOTE } from '@bcos-ts/fixtures/storage-mongodb/cluster'
+import {
+  addressAt,
+  openStorage,
+  startStorage,
+  startView,
+} from '@bcos-ts/fixtures/storage-mongodb/databases'
 import { PROPOSED_BYTES_MAX } from '@bcos-ts/protocol/internal'
 import { mongoReports } from '@bcos-ts/storage-mongodb/internal'
 import { describeTableStorage } from '@bcos-ts/testing/compliance'
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest'
-import { expectRowsOfPlainMap, INTERFACES } from '../../storage-crud/test/table-model.ts'
-import { layCable } from './cable.ts'
-import { Cluster, hasMongo, MONGO_NOTE } from './cluster.ts'
-import { addressAt, openStorage, startStorage, startView } from './databases.ts'
 import { manyKeys, Model, rowOf } from './random-blocks.ts'
 
 const NOTES = {

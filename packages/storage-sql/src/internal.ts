@@ -5,3 +5,5 @@
 export * from './index.ts'
 export { sqlKind } from './sql-storage.ts'
 export { sqlReports } from './report-database.ts'
+export type { ResultRows } from './dialect.ts'
+export { loadDialect } from './load-dialect.ts'

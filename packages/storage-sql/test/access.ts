@@ -5,13 +5,18 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { eventually } from '@bcos-ts/common/internal/testing'
 import {
+  runSql,
+  sqlOfGuide,
+  type TestDatabases,
+  THREAD_FILE,
+} from '@bcos-ts/fixtures/storage-sql/databases'
+import {
   createSqlView,
   type DatabaseAddress,
   inspectDatabase,
   type SqlView,
 } from '@bcos-ts/storage-sql'
 import { expect, it, onTestFinished, vi } from 'vitest'
-import { runSql, sqlOfGuide, type TestDatabases, THREAD_FILE } from './databases.ts'
 import { expectExactReports } from './many-rows.ts'
 import { Twin } from './twin.ts'
 

@@ -1,7 +1,7 @@
+import { runSql, withEachDatabase } from '@bcos-ts/fixtures/storage-sql/databases'
 // @module-tag system
 import { expect, it } from 'vitest'
 import { itStoresKnownCases } from './any-block.ts'
-import { runSql, withEachDatabase } from './databases.ts'
 import { Twin } from './twin.ts'
 
 withEachDatabase('a storage', itStoresKnownCases, { long: 'mysql' })

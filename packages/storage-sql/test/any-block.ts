@@ -1,8 +1,8 @@
 /** Tests for every server: tables and rows that are valid on a chain, whatever the server thinks of them. */
 import { utf8ToText } from '@bcos-ts/common'
+import { sqlOfGuide, type TestDatabases } from '@bcos-ts/fixtures/storage-sql/databases'
 import * as fc from 'fast-check'
 import { expect, it } from 'vitest'
-import { sqlOfGuide, type TestDatabases } from './databases.ts'
 import { Twin } from './twin.ts'
 
 const fieldsOf = (count: number): string[] => Array.from({ length: count }, (_, at) => `f${at}`)

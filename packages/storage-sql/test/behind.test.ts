@@ -4,11 +4,11 @@ import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { eventually } from '@bcos-ts/common/internal/testing'
+import { type TestDatabases, withEachDatabase } from '@bcos-ts/fixtures/storage-sql/databases'
 import type { SqlStorage } from '@bcos-ts/storage-sql/mysql'
 import { expect, it, onTestFinished } from 'vitest'
 import { mysqlDialect } from '../src/mysql-dialect.ts'
 import { postgresDialect } from '../src/postgres-dialect.ts'
-import { type TestDatabases, withEachDatabase } from './databases.ts'
 
 const commit = (storage: SqlStorage, blockNumber: number): Promise<void> => {
   const row = { id: 1, blockNumber, isRemoved: false, fields: new Map([['value', 'v']]) }

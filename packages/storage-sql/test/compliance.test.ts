@@ -1,9 +1,9 @@
+import { expectKeysOfSortedList } from '@bcos-ts/fixtures/storage-crud/listed-keys'
+import { expectRowsOfPlainMap, INTERFACES } from '@bcos-ts/fixtures/storage-crud/table-model'
+import { withEachDatabase } from '@bcos-ts/fixtures/storage-sql/databases'
 // @module-tag system
 import { describeTableStorage } from '@bcos-ts/testing/compliance'
 import { it } from 'vitest'
-import { expectKeysOfSortedList } from '../../storage-crud/test/listed-keys.ts'
-import { expectRowsOfPlainMap, INTERFACES } from '../../storage-crud/test/table-model.ts'
-import { withEachDatabase } from './databases.ts'
 
 withEachDatabase(
   'tables',

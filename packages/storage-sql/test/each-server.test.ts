@@ -2,6 +2,12 @@
 /** All supported servers. MySQL takes seconds to set up, so these tests share one server of each kind. */
 import { readFileSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
+import {
+  databasesOf,
+  runSql,
+  type TestDatabases,
+  THREAD_FILE,
+} from '@bcos-ts/fixtures/storage-sql/databases'
 import { createSqlView, inspectDatabase } from '@bcos-ts/storage-sql'
 import { describeTableStorage } from '@bcos-ts/testing/compliance'
 import {
@@ -12,7 +18,6 @@ import {
 import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest'
 import { itChecksAccess, makeCertificates } from './access.ts'
 import { itStoresKnownCases, itStoresRandomBlocks } from './any-block.ts'
-import { databasesOf, runSql, type TestDatabases, THREAD_FILE } from './databases.ts'
 import { type Block, Twin } from './twin.ts'
 
 const SERVERS = [

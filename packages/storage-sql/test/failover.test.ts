@@ -6,6 +6,7 @@ import { connect, createServer, type Socket } from 'node:net'
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { until } from '@bcos-ts/common/internal/testing'
+import { describeEachDatabase, openDatabase } from '@bcos-ts/fixtures/storage-sql/databases'
 import type { RowsOfKey, StoredRow } from '@bcos-ts/protocol/ports'
 import { inspectDatabase, type SqlStorage } from '@bcos-ts/storage-sql'
 import {
@@ -18,7 +19,6 @@ import { afterEach, expect, it } from 'vitest'
 import type { SqlConnection } from '../src/dialect.ts'
 import { mysqlDialect } from '../src/mysql-dialect.ts'
 import { postgresDialect } from '../src/postgres-dialect.ts'
-import { describeEachDatabase, openDatabase } from './databases.ts'
 
 const PATIENCE_MS = 240_000
 const TEXT_LENGTH = 2_000_000

@@ -1,13 +1,18 @@
 // @module-tag system
 /** A MySQL database in the layout of C++ nodes, written without this implementation, opens and continues. */
 import { bytesToText } from '@bcos-ts/common'
+import {
+  describeEachDatabase,
+  openDatabase,
+  THREAD_FILE,
+  withEachDatabase,
+} from '@bcos-ts/fixtures/storage-sql/databases'
 import { versionRules } from '@bcos-ts/protocol'
 import type { StoredRow } from '@bcos-ts/protocol/ports'
 import { serverEngine } from '@bcos-ts/storage-crud/server'
 import { type DatabaseServer, startDatabaseServer } from '@bcos-ts/testing/servers'
 import { type Connection, createConnection } from 'mysql2/promise'
 import { expect, it } from 'vitest'
-import { describeEachDatabase, openDatabase, THREAD_FILE, withEachDatabase } from './databases.ts'
 
 const COMMON = `\`_id_\` BIGINT(10) unsigned NOT NULL AUTO_INCREMENT, \`_num_\` BIGINT(11) DEFAULT '0',
   \`_status_\` int(11) DEFAULT '0'`

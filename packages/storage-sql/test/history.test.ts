@@ -2,10 +2,10 @@
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
+import { grow, stateOf } from '@bcos-ts/fixtures/storage-crud/changing-rows'
+import { withEachDatabase } from '@bcos-ts/fixtures/storage-sql/databases'
 import { withHistory } from '@bcos-ts/storage-crud/history'
 import { expect, it, onTestFinished } from 'vitest'
-import { grow, stateOf } from '../../storage-crud/test/changing-rows.ts'
-import { withEachDatabase } from './databases.ts'
 
 withEachDatabase('the history of state', (databases) => {
   it('gives the rows after every block', async () => {

@@ -1,7 +1,7 @@
+import { withEachDatabase } from '@bcos-ts/fixtures/storage-sql/databases'
 // @module-tag system
 import type { RowsOfKey } from '@bcos-ts/protocol/ports'
 import { expect, it } from 'vitest'
-import { withEachDatabase } from './databases.ts'
 
 const BLOCKS = '_sys_hash_2_block_'
 

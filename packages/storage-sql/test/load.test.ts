@@ -1,3 +1,4 @@
+import { withEachDatabase } from '@bcos-ts/fixtures/storage-sql/databases'
 // @module-tag system
 /** What only SQL has to show about loads and scans. The compliance suite has the rest. */
 import { SYSTEM_TABLES } from '@bcos-ts/protocol/internal'
@@ -6,7 +7,6 @@ import { expect, it } from 'vitest'
 import { KnownTables } from '../src/known-tables.ts'
 import { loadDialect } from '../src/load-dialect.ts'
 import { Scanner, type ScanPosition } from '../src/scan.ts'
-import { withEachDatabase } from './databases.ts'
 
 type Fields = Readonly<Record<string, string>>
 

@@ -1,8 +1,13 @@
 import { eventually } from '@bcos-ts/common/internal/testing'
+import {
+  runSql,
+  sqlOfGuide,
+  type TestDatabases,
+  withEachDatabase,
+} from '@bcos-ts/fixtures/storage-sql/databases'
 // @module-tag system
 import { expect, it, onTestFinished } from 'vitest'
 import { loadDialect } from '../src/load-dialect.ts'
-import { runSql, sqlOfGuide, type TestDatabases, withEachDatabase } from './databases.ts'
 import {
   BYTE_TEXTS,
   expectExactReports,

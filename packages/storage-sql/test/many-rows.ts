@@ -1,9 +1,9 @@
 /** Tests for writes of many rows at once, which PostgreSQL gets through `COPY` and arrays. */
 import { textToUtf8, utf8ToText } from '@bcos-ts/common'
+import { runSql, type TestDatabases } from '@bcos-ts/fixtures/storage-sql/databases'
 import type { ReportDatabase, ReportTable, ReportValue } from '@bcos-ts/protocol/internal/ports'
 import { type DatabaseAddress, sqlReports } from '@bcos-ts/storage-sql/internal'
 import { expect, onTestFinished } from 'vitest'
-import { runSql, type TestDatabases } from './databases.ts'
 
 /** Each means something in a literal, an array or the lines of `COPY`. */
 export const TEXTS: readonly string[] = [

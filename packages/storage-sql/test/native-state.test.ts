@@ -1,8 +1,8 @@
+import { expectRightState } from '@bcos-ts/fixtures/precompiled/random-state'
+import { runSql, withEachDatabase } from '@bcos-ts/fixtures/storage-sql/databases'
 // @module-tag system
 /** The state of `defineContract` in a database. */
 import { expect, it, onTestFinished } from 'vitest'
-import { expectRightState } from '../../precompiled/test/random-state.ts'
-import { runSql, withEachDatabase } from './databases.ts'
 
 withEachDatabase('a defined contract', (databases) => {
   it('keeps its state in an ordinary table', async () => {

@@ -1,3 +1,4 @@
+import { withEachDatabase } from '@bcos-ts/fixtures/storage-sql/databases'
 // @module-tag system
 /** Databases that end, are slow, or are used by two processes. */
 import type { StoredRow } from '@bcos-ts/protocol/ports'
@@ -5,7 +6,6 @@ import type { SqlStorage } from '@bcos-ts/storage-sql/mysql'
 import { afterEach, expect, it } from 'vitest'
 import { Lease } from '../src/lease.ts'
 import { loadDialect } from '../src/load-dialect.ts'
-import { withEachDatabase } from './databases.ts'
 
 const row = (value: string, blockNumber: number): StoredRow => ({
   id: 1,

@@ -6,9 +6,9 @@ import { chmodSync, existsSync, mkdtempSync, rmSync, writeFileSync } from 'node:
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { eventually } from '@bcos-ts/common/internal/testing'
+import { runSql, withEachDatabase } from '@bcos-ts/fixtures/storage-sql/databases'
 import { type DatabaseServer, reservePorts } from '@bcos-ts/testing/servers'
 import { expect, it, onTestFinished } from 'vitest'
-import { runSql, withEachDatabase } from './databases.ts'
 import { expectExactReports } from './many-rows.ts'
 import { Twin } from './twin.ts'
 

@@ -2,11 +2,11 @@
 /** Random blocks give the same rows in a database as in memory, whatever their names and values are. */
 import { utf8ToText } from '@bcos-ts/common'
 import { standardSuite } from '@bcos-ts/crypto'
+import { withEachDatabase } from '@bcos-ts/fixtures/storage-sql/databases'
 import type { StateTables, TableStorage } from '@bcos-ts/protocol/ports'
 import { cachedStorage, createBlockTables, createMemoryStorage } from '@bcos-ts/storage-crud'
 import * as fc from 'fast-check'
 import { expect, it } from 'vitest'
-import { withEachDatabase } from './databases.ts'
 import { allRows } from './twin.ts'
 
 const ALL_BYTES = Array.from({ length: 256 }, (_, i) => String.fromCharCode(i)).join('')

@@ -1,12 +1,12 @@
 import { isDeepStrictEqual } from 'node:util'
 import { createLogger } from '@bcos-ts/common'
 import { standardSuite } from '@bcos-ts/crypto'
+import { runSql, type TestDatabases } from '@bcos-ts/fixtures/storage-sql/databases'
 import type { RowsOfKey, StateTables, TableStorage } from '@bcos-ts/protocol/ports'
 import { createBlockTables, createMemoryStorage } from '@bcos-ts/storage-crud'
 import { inspectDatabase, type SqlStorage, type SqlStorageInit } from '@bcos-ts/storage-sql'
 import { expect, onTestFinished } from 'vitest'
 import type { ResultRows } from '../src/dialect.ts'
-import { runSql, type TestDatabases } from './databases.ts'
 
 type Values = Readonly<Record<string, string>>
 

@@ -2,13 +2,13 @@
 /** Servers for queries that read the database of a node. */
 import { execFileSync } from 'node:child_process'
 import { join } from 'node:path'
+import { THREAD_FILE, withEachDatabase } from '@bcos-ts/fixtures/storage-sql/databases'
 import type { StoredRow } from '@bcos-ts/protocol/ports'
 import { createMysqlView, type SqlStorage } from '@bcos-ts/storage-sql/mysql'
 import { createPostgresView } from '@bcos-ts/storage-sql/postgres'
 import type { DatabaseServer, DatabaseSystem } from '@bcos-ts/testing/servers'
 import { expect, it } from 'vitest'
 import { postgresDialect } from '../src/postgres-dialect.ts'
-import { THREAD_FILE, withEachDatabase } from './databases.ts'
 
 const READER = { user: 'reader', password: 'secret' }
 

@@ -12,11 +12,11 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { performance } from 'node:perf_hooks'
 import { argv, stdout } from 'node:process'
+import { openBrowser } from '@bcos-ts/fixtures/web/browser'
 import { Client, httpTransport } from '@bcos-ts/sdk'
 import type { Browser, Page } from 'playwright-core'
 import { startWebConsole } from '../src/index.ts'
 import type { WebConsole } from '../src/server/web-console.ts'
-import { openBrowser } from '../test/browser.ts'
 import { startLongChain } from '../test/long-chain.ts'
 
 const BLOCK = 1000

@@ -6,6 +6,8 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { toHex } from '@bcos-ts/common'
 import { generateAccountKey, openKeyFile, privateKeyToPem } from '@bcos-ts/crypto/key-file'
+import { barriersOf, errorsOf, openBrowser, whyNoBrowser } from '@bcos-ts/fixtures/web/browser'
+import { startTestConsole, type TestConsole } from '@bcos-ts/fixtures/web/console'
 import {
   createHiddenAsset,
   createViewingKey,
@@ -18,9 +20,7 @@ import { accountOf, NativeContract, Tables, verifyEvidence } from '@bcos-ts/sdk'
 import type { Browser, Locator, Page } from 'playwright-core'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { setWebPassword } from '../src/server/password-file.ts'
-import { barriersOf, errorsOf, openBrowser, whyNoBrowser } from './browser.ts'
 import { tradeInBrowser } from './hidden-trade.ts'
-import { startTestConsole, type TestConsole } from './support.ts'
 
 const PATIENCE_MS = 120_000
 const reason = whyNoBrowser()

@@ -3,9 +3,9 @@
  * @module
  */
 import { join } from 'node:path'
+import { barriersOf } from '@bcos-ts/fixtures/web/browser'
 import type { BrowserContext, Locator, Page } from 'playwright-core'
 import { expect } from 'vitest'
-import { barriersOf } from './browser.ts'
 
 const PATIENCE_MS = 120_000
 const pictures = process.env['BCOS_TS_SCREENSHOTS']

@@ -4,6 +4,8 @@ import { generateKeyPairSync } from 'node:crypto'
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
+import { openBrowser, whyNoBrowser } from '@bcos-ts/fixtures/web/browser'
+import { logIn, send, startTestConsole, type TestConsole } from '@bcos-ts/fixtures/web/console'
 import { Permission, Tables } from '@bcos-ts/sdk'
 import type { Browser, BrowserContext, Page } from 'playwright-core'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
@@ -11,8 +13,6 @@ import { startWebConsole } from '../src/index.ts'
 import { listWebUsers, setWebPassword } from '../src/server/password-file.ts'
 import type { SetupState } from '../src/server/setup.ts'
 import { answer, button, check, dialog, hold, leftActions, openTab, sees } from './acting.ts'
-import { openBrowser, whyNoBrowser } from './browser.ts'
-import { logIn, send, startTestConsole, type TestConsole } from './support.ts'
 
 const reason = whyNoBrowser()
 const note = reason === undefined ? '' : ` (skipped: ${reason})`

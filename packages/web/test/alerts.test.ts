@@ -5,16 +5,16 @@ import { join } from 'node:path'
 import type { AllianceControl } from '@bcos-ts/alliance'
 import { fromHex, startAll, stopAll, systemClock, utf8 } from '@bcos-ts/common'
 import { createNodeSuites } from '@bcos-ts/crypto/node'
+import { modeOf, OWNER_ONLY } from '@bcos-ts/fixtures/common/file-mode'
+import { logIn, send, startTestConsole, type TestConsole } from '@bcos-ts/fixtures/web/console'
 import { memoryNodes } from '@bcos-ts/node/internal'
 import { HttpServer } from '@bcos-ts/rpc/http'
 import { Client, httpTransport } from '@bcos-ts/sdk'
 import { type HttpListener, readBody, serveHttp } from '@bcos-ts/secure-link/internal/http'
 import { afterAll, beforeAll, expect, it } from 'vitest'
-import { modeOf, OWNER_ONLY } from '../../common/test/file-mode.ts'
 import { startWebConsole } from '../src/index.ts'
 import type { Problem } from '../src/server/problem.ts'
 import type { WebConsole, WebConsoleInit } from '../src/server/web-console.ts'
-import { logIn, send, startTestConsole, type TestConsole } from './support.ts'
 
 /** Its constructor logs 150 events without topics. */
 const LOGGER = fromHex('60965b600080a0600190038060025700')

@@ -1,8 +1,14 @@
 /** The server's part of the pages for alliances, with a control and a setup that note what reaches them. */
 import { type AllianceControl, type AllianceView, RefusedError } from '@bcos-ts/alliance/internal'
+import {
+  logIn,
+  type Reply,
+  send,
+  startTestConsole,
+  type TestConsole,
+} from '@bcos-ts/fixtures/web/console'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import type { SetupRequest, SetupState } from '../src/server/setup.ts'
-import { logIn, type Reply, send, startTestConsole, type TestConsole } from './support.ts'
 
 const VIEW: AllianceView = {
   phase: 'member',

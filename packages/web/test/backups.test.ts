@@ -1,6 +1,6 @@
+import { logIn, send, startTestConsole } from '@bcos-ts/fixtures/web/console'
 import { expect, it, onTestFinished } from 'vitest'
 import type { WebConsoleInit } from '../src/server/web-console.ts'
-import { logIn, send, startTestConsole } from './support.ts'
 
 async function consoleWith(backups: WebConsoleInit['backups']) {
   const test = await startTestConsole({ backups })

@@ -3,9 +3,9 @@
 import { createHmac } from 'node:crypto'
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { GROUP } from '@bcos-ts/fixtures/service/members'
 import { type HttpListener, readBody, serveHttp } from '@bcos-ts/secure-link/internal/http'
 import { afterAll, beforeAll, expect, it } from 'vitest'
-import { GROUP } from '../../service/test/members.ts'
 import { type MemberConsole, startMemberConsole } from './member-console.ts'
 
 const HOUR_MS = 3_600_000

@@ -5,6 +5,8 @@
 import { Buffer } from 'node:buffer'
 import { bytesToBigInt, utf8 } from '@bcos-ts/common'
 import { standardSuite } from '@bcos-ts/crypto'
+import { barriersOf, errorsOf, openBrowser, whyNoBrowser } from '@bcos-ts/fixtures/web/browser'
+import { startTestConsole, type TestConsole } from '@bcos-ts/fixtures/web/console'
 import {
   addressOf,
   Contract,
@@ -17,8 +19,6 @@ import { withRefusalAsCode } from '@bcos-ts/sdk/internal'
 import { compileText, readPublishedSource } from '@bcos-ts/solidity/internal'
 import type { Browser, Page } from 'playwright-core'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { barriersOf, errorsOf, openBrowser, whyNoBrowser } from './browser.ts'
-import { startTestConsole, type TestConsole } from './support.ts'
 
 const PATIENCE_MS = 120_000
 

@@ -3,6 +3,7 @@ import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { systemClock } from '@bcos-ts/common'
 import { type generateAccountKey, privateKeyToPem } from '@bcos-ts/crypto/key-file'
+import type { TestConsole } from '@bcos-ts/fixtures/web/console'
 import {
   createBackedAsset,
   createHiddenAsset,
@@ -19,7 +20,6 @@ import { accountOf, NativeContract, verifyEvidence } from '@bcos-ts/sdk'
 import { compileContract, compileText, INCLUDED_FOLDER, sourcesOfFile } from '@bcos-ts/solidity'
 import type { Locator, Page } from 'playwright-core'
 import { expect } from 'vitest'
-import type { TestConsole } from './support.ts'
 
 /** Number 7 is an NFT, and all other numbers are amounts. */
 const GOODS = `pragma solidity ^0.8.0;

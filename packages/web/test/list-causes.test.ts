@@ -1,7 +1,8 @@
 /** The service's own reader answers here, so each text is shown with the values that it really gets. */
 import { Buffer } from 'node:buffer'
+import type { GroupNames } from '@bcos-ts/service/internal'
+import { readPayments } from '@bcos-ts/service/internal/agent'
 import { expect, it } from 'vitest'
-import { type GroupNames, readPayments } from '../../service/src/lists/reading/payments.ts'
 import { causeText } from '../src/app/parts/business/cause-text.ts'
 import { notesOf } from '../src/app/parts/lists/causes.ts'
 

@@ -1,7 +1,7 @@
+import { startTestConsole, type TestConsole } from '@bcos-ts/fixtures/web/console'
 import { DagTransfer, Tables } from '@bcos-ts/sdk'
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import { type RowPage, type TableList } from '../src/app/state/table-rows.ts'
-import { startTestConsole, type TestConsole } from './support.ts'
 
 let test: TestConsole
 beforeAll(async () => {

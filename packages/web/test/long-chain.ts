@@ -3,15 +3,15 @@
  * @module
  */
 import { join } from 'node:path'
+import { databaseOf } from '@bcos-ts/chain-data/internal'
 import { type Startable, startAll, stopAll } from '@bcos-ts/common'
 import { createNodeSuites } from '@bcos-ts/crypto/node'
+import { benchChain } from '@bcos-ts/fixtures/node/bench-chain'
+import { addUsers, transferMaker } from '@bcos-ts/fixtures/node/transfers'
 import { FileGroupRegistry, memoryNodes } from '@bcos-ts/node/internal'
 import { HttpServer } from '@bcos-ts/rpc/http'
 import { cachedStorage } from '@bcos-ts/storage-crud'
 import { createLevelStorage } from '@bcos-ts/storage-crud/level'
-import { databaseOf } from '../../chain-data/src/group-data.ts'
-import { benchChain } from '../../node/bench/chain.ts'
-import { addUsers, transferMaker } from '../../node/bench/transfers.ts'
 
 /** Users, who are added by the first block. */
 export const USERS = 1000

@@ -3,11 +3,11 @@
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
+import { openBrowser, whyNoBrowser } from '@bcos-ts/fixtures/web/browser'
 import type { Browser, Page } from 'playwright-core'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { startWebConsole } from '../src/index.ts'
 import type { WebConsole } from '../src/server/web-console.ts'
-import { openBrowser, whyNoBrowser } from './browser.ts'
 import { type LongChain, startLongChain, USERS } from './long-chain.ts'
 
 const PATIENCE_MS = 120_000

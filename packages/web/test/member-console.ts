@@ -4,11 +4,11 @@
  */
 import { randomUUID } from 'node:crypto'
 import { join } from 'node:path'
+import { GROUP, startMembers } from '@bcos-ts/fixtures/service/members'
+import { logIn, send } from '@bcos-ts/fixtures/web/console'
 import type { ServiceClient } from '@bcos-ts/service/internal'
-import { GROUP, startMembers } from '../../service/test/members.ts'
 import { startWebConsole } from '../src/index.ts'
 import type { WebConsole, WebConsoleInit } from '../src/server/web-console.ts'
-import { logIn, send } from './support.ts'
 
 type Headers = Readonly<Record<string, string>>
 

@@ -3,12 +3,12 @@
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { systemClock } from '@bcos-ts/common'
+import { barriersOf, openBrowser, whyNoBrowser } from '@bcos-ts/fixtures/web/browser'
+import { CLIENT, startProvider, type TestProvider } from '@bcos-ts/fixtures/web/provider'
+import { reservePorts } from '@bcos-ts/testing/servers'
 import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest'
-import { reservePorts } from '../../testing/src/servers/ports.ts'
 import { startWebConsole } from '../src/index.ts'
-import { barriersOf, openBrowser, whyNoBrowser } from './browser.ts'
 import { type MemberConsole, startMemberConsole } from './member-console.ts'
-import { CLIENT, startProvider, type TestProvider } from './provider.ts'
 
 const noBrowser = whyNoBrowser()
 let aheadMs = 0

@@ -6,14 +6,14 @@ import { mkdtempSync, readFileSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { guomiSuite, standardSuite } from '@bcos-ts/crypto'
+import { barriersOf, errorsOf, openBrowser, whyNoBrowser } from '@bcos-ts/fixtures/web/browser'
+import { deployCounter } from '@bcos-ts/fixtures/web/deploy-counter'
 import { type MemoryChain, startMemoryChain } from '@bcos-ts/node'
 import { Client, DagTransfer, generateAccount, httpTransport, Tables } from '@bcos-ts/sdk'
 import type { Browser, Page } from 'playwright-core'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { startWebConsole } from '../src/index.ts'
 import type { WebConsole } from '../src/server/web-console.ts'
-import { barriersOf, errorsOf, openBrowser, whyNoBrowser } from './browser.ts'
-import { deployCounter } from './deploy-counter.ts'
 
 /** Machines of continuous integration can be slow. */
 const PATIENCE_MS = 120_000

@@ -1,10 +1,10 @@
 // @module-tag system
 /** A clerk pays with two tabs, closes dialogs, and meets restarts of the console. The balance tells what was paid. */
 import { Buffer } from 'node:buffer'
+import { openBrowser, whyNoBrowser } from '@bcos-ts/fixtures/web/browser'
 import type { Browser, BrowserContext, Page } from 'playwright-core'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { button, check, dialog, hold, leftActions, openTab, sees } from './acting.ts'
-import { openBrowser, whyNoBrowser } from './browser.ts'
 import { type MemberConsole, startMemberConsole } from './member-console.ts'
 
 const reason = whyNoBrowser()

@@ -1,8 +1,8 @@
+import { serviceErrorGuide } from '@bcos-ts/service'
+import { explain, REFUSALS } from '@bcos-ts/service/internal'
+import { InvoiceStop } from '@bcos-ts/service/internal/agent'
 /** A clerk reads no command, and a Chinese clerk no English, whatever the service refuses. */
 import { describe, expect, it } from 'vitest'
-import { InvoiceStop } from '../../service/src/api/fields.ts'
-import { serviceErrorGuide } from '../../service/src/error-guide.ts'
-import { explain, REFUSALS } from '../../service/src/refusals/reasons.ts'
 import { causeText, namesCommand } from '../src/app/parts/business/cause-text.ts'
 import { type Language, translatorOf } from '../src/app/state/translator.ts'
 import { BUSINESS_TEXTS } from '../src/app/texts/business.ts'

@@ -3,6 +3,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { controlClient, type AllianceControl } from '@bcos-ts/alliance'
+import { cookieOf, send } from '@bcos-ts/fixtures/web/console'
 import { methods } from '@bcos-ts/rpc/internal'
 import {
   type HttpListener,
@@ -14,7 +15,6 @@ import { afterAll, beforeAll, expect, it } from 'vitest'
 import { startWebConsole } from '../src/index.ts'
 import { WEB_ROLES } from '../src/server/roles.ts'
 import type { WebConsole } from '../src/server/web-console.ts'
-import { cookieOf, send } from './support.ts'
 
 const USERS = 'viewer developer administrator clerk auditor operator application'
 const EVERYBODY = `stranger ${USERS}`

@@ -2,11 +2,17 @@ import { appendFileSync, mkdirSync, mkdtempSync, readFileSync, renameSync, rmSyn
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { to0x } from '@bcos-ts/common'
+import {
+  cookieOf,
+  logIn,
+  send,
+  startTestConsole,
+  type TestConsole,
+} from '@bcos-ts/fixtures/web/console'
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import { startWebConsole } from '../src/index.ts'
 import { listWebUsers, setWebPassword } from '../src/server/password-file.ts'
 import { WEB_ROLES } from '../src/server/roles.ts'
-import { cookieOf, logIn, send, startTestConsole, type TestConsole } from './support.ts'
 
 const folder = mkdtempSync(join(tmpdir(), 'bcos-ts-roles-'))
 const users = join(folder, 'users')

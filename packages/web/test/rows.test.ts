@@ -1,4 +1,5 @@
 import { bytesToText, concatBytes, textToBytes } from '@bcos-ts/common'
+import { startTestConsole, type TestConsole } from '@bcos-ts/fixtures/web/console'
 import { encodeAbi, selectorOf } from '@bcos-ts/protocol/abi'
 import { NativeAddress, Tables } from '@bcos-ts/sdk'
 import { afterAll, beforeAll, expect, it } from 'vitest'
@@ -10,7 +11,6 @@ import {
   storedValue,
 } from '../src/app/state/row-change.ts'
 import { readRows, type RowFilter, type TableSource } from '../src/app/state/table-rows.ts'
-import { startTestConsole, type TestConsole } from './support.ts'
 
 let test: TestConsole
 let source: TableSource

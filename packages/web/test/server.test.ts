@@ -3,10 +3,17 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { to0x } from '@bcos-ts/common'
+import {
+  cookieOf,
+  logIn,
+  type Reply,
+  send,
+  startTestConsole,
+  type TestConsole,
+} from '@bcos-ts/fixtures/web/console'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { startWebConsole } from '../src/index.ts'
 import { hasWebUsers, setWebPassword } from '../src/server/password-file.ts'
-import { cookieOf, logIn, type Reply, send, startTestConsole, type TestConsole } from './support.ts'
 
 const folder = mkdtempSync(join(tmpdir(), 'bcos-ts-web-'))
 const users = join(folder, 'users')

@@ -2,12 +2,12 @@
 /** Who may use the service of the member. */
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { cookieOf, send } from '@bcos-ts/fixtures/web/console'
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import { addWebToken, removeWebToken } from '../src/index.ts'
 import { removeWebUser, setWebPassword } from '../src/server/password-file.ts'
 import { WEB_ROLES } from '../src/server/roles.ts'
 import { bearer, type MemberConsole, startMemberConsole } from './member-console.ts'
-import { cookieOf, send } from './support.ts'
 
 const password = 'correct horse'
 const PAYMENT = { to: 'bank-b', asset: 'usd', amount: '500' }

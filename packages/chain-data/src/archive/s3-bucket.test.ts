@@ -7,12 +7,12 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { buffer } from 'node:stream/consumers'
 import { systemTimers, type Timers } from '@bcos-ts/common'
-import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it, vi } from 'vitest'
 import {
   findRclone,
   type ObjectServer,
   startObjectServer,
-} from '../../../e2e/test/object-server.ts'
+} from '@bcos-ts/fixtures/chain-data/object-server'
+import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it, vi } from 'vitest'
 import { readS3Address } from './s3-address.ts'
 import { S3Bucket } from './s3-bucket.ts'
 

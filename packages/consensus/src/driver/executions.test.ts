@@ -1,8 +1,8 @@
+import { headerOf } from '@bcos-ts/fixtures/consensus/header'
 import { type Block, ZERO_HASH } from '@bcos-ts/protocol/internal'
 import { NO_TABLES } from '@bcos-ts/protocol/internal/ports'
 import { createSimulatedSuite } from '@bcos-ts/testing/simulator'
 import { expect, it } from 'vitest'
-import { headerOf } from '../../test/header.ts'
 import { completeProposal } from '../pbft/proposal.ts'
 import { Executions } from './executions.ts'
 

@@ -1,5 +1,5 @@
+import { firstState, proposalNamed, voteOf } from '@bcos-ts/fixtures/consensus/scenario'
 import { describe, expect, it } from 'vitest'
-import { firstState, proposalNamed, voteOf } from '../../test/scenario.ts'
 import type { PbftEvent, PbftState } from '../pbft/state.ts'
 import { step } from '../pbft/step.ts'
 import { progressOf } from './progress.ts'

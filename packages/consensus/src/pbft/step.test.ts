@@ -1,6 +1,6 @@
+import { firstState, proposalNamed, voteOf } from '@bcos-ts/fixtures/consensus/scenario'
 import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { firstState, proposalNamed, voteOf } from '../../test/scenario.ts'
 import { committeeOf, NOT_A_SEALER } from '../committee.ts'
 import { HEIGHTS_AHEAD } from './checks.ts'
 import { assertStep } from './invariants.ts'

@@ -1,5 +1,5 @@
+import { firstState, proposalNamed } from '@bcos-ts/fixtures/consensus/scenario'
 import { describe, expect, it } from 'vitest'
-import { firstState, proposalNamed } from '../../test/scenario.ts'
 import type { PbftState, Round } from './state.ts'
 import {
   deadlineMs,

@@ -1,9 +1,9 @@
 import { toHex } from '@bcos-ts/common'
 import { guomiSuite } from '@bcos-ts/crypto'
+import { proposalNamed } from '@bcos-ts/fixtures/consensus/scenario'
 import { type Block, hashHeader } from '@bcos-ts/protocol'
 import { createSimulatedSuite } from '@bcos-ts/testing/simulator'
 import { describe, expect, it } from 'vitest'
-import { proposalNamed } from '../../test/scenario.ts'
 import { committeeOf } from '../committee.ts'
 import { checkSyncedBlock } from './check-synced-block.ts'
 

@@ -1,3 +1,4 @@
+import { headerOf } from '@bcos-ts/fixtures/consensus/header'
 /**
  * What the symbolic group talks about: four sealers, proposals that are names, votes that are short texts.
  * @module
@@ -6,7 +7,6 @@ import { type Committee, committeeOf } from '../../src/committee.ts'
 import type { VoteKind } from '../../src/pbft/messages.ts'
 import type { CompleteProposal } from '../../src/pbft/proposal.ts'
 import type { Execution, Head, Lock, PbftEvent, Vote } from '../../src/pbft/state.ts'
-import { headerOf } from '../header.ts'
 
 export const SIZE = 4
 export const QUORUM = 3

@@ -3,6 +3,7 @@
  * @module
  */
 import { bytesToBigInt, concatBytes, isBcosError } from '@bcos-ts/common'
+import { oneOf } from '@bcos-ts/fixtures/consensus/orderer/group'
 import {
   decodeSequence,
   encodeBytes,
@@ -11,7 +12,6 @@ import {
   type RlpList,
 } from '@bcos-ts/protocol/internal'
 import type { Prng } from '@bcos-ts/testing/simulator'
-import { oneOf } from './group.ts'
 
 /** A signature that covers too few bits of a number misses one of these. */
 const STEPS = [1n, 1n << 8n, 1n << 16n, 1n << 31n, 1n << 32n, 1n << 40n, 1n << 47n, 1n << 64n]

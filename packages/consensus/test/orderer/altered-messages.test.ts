@@ -3,11 +3,18 @@
  * each with a typed error. `ORDERER_SEEDS=1-500` runs other seeds.
  */
 import { concatBytes, createLogger, utf8 } from '@bcos-ts/common'
+import {
+  type Init,
+  keyOf,
+  oneOf,
+  type Options,
+  seedsOf,
+  typeOf,
+} from '@bcos-ts/fixtures/consensus/orderer/group'
 import { Prng } from '@bcos-ts/testing/simulator'
 import { expect, it } from 'vitest'
 import { OrdererMessage } from '../../src/ordering/messages.ts'
 import { alter } from './alter.ts'
-import { type Init, keyOf, oneOf, type Options, seedsOf, typeOf } from './group.ts'
 import { Ledgers } from './ledger.ts'
 
 const [HONEST, CHEATER, LEARNER, STRANGER] = [[0, 1, 2], 3, 4, 8]

@@ -1,6 +1,6 @@
 import { fromUtf8, utf8 } from '@bcos-ts/common/internal'
+import { type Init, memberOf, type Options } from '@bcos-ts/fixtures/consensus/orderer/group'
 import { describe, expect, it } from 'vitest'
-import { type Init, memberOf, type Options } from './group.ts'
 import { Ledgers } from './ledger.ts'
 
 const code = (name: string) => ({ code: `CONSENSUS_${name}` })

@@ -1,9 +1,15 @@
 import { utf8 } from '@bcos-ts/common'
+import {
+  Group,
+  type GroupOptions,
+  type Init,
+  memberOf,
+  typeOf,
+} from '@bcos-ts/fixtures/consensus/orderer/group'
 import { CopyCounter, type Site } from '@bcos-ts/testing/simulator'
 import { describe, expect, it } from 'vitest'
 import { OrdererMessage } from '../../src/ordering/messages.ts'
 import { PART_BYTES } from '../../src/ordering/snapshot.ts'
-import { Group, type GroupOptions, type Init, memberOf, typeOf } from './group.ts'
 
 const LATE = 3
 const BYTES_PER_MS_AT_10_MBIT = 1250

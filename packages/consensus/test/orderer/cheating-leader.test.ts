@@ -1,7 +1,7 @@
+import { Group } from '@bcos-ts/fixtures/consensus/orderer/group'
 import type { Transaction } from '@bcos-ts/protocol'
 import { expect, it, onTestFinished, vi } from 'vitest'
 import { ValuePool } from '../../src/ordering/value-pool.ts'
-import { Group } from './group.ts'
 
 type Batch = readonly Transaction[]
 

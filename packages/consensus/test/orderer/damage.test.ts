@@ -1,6 +1,6 @@
 import { utf8 } from '@bcos-ts/common'
+import { type Disk, Group, type GroupOptions } from '@bcos-ts/fixtures/consensus/orderer/group'
 import { describe, expect, it } from 'vitest'
-import { type Disk, Group, type GroupOptions } from './group.ts'
 
 const flip = (disk: Disk, key: string, at: number): unknown =>
   disk.set(key, disk.get(key)!.with(at, disk.get(key)!.at(at)! ^ 1))

@@ -1,6 +1,6 @@
 import { utf8 } from '@bcos-ts/common'
+import { Group, keyOf } from '@bcos-ts/fixtures/consensus/orderer/group'
 import { describe, expect, it, onTestFinished, vi } from 'vitest'
-import { Group, keyOf } from './group.ts'
 
 const timeout = (group: Group, machine: number): Promise<unknown> =>
   group.outcome(group.machine(machine).orderer.order(utf8('a'), { timeoutMs: 4000 }))

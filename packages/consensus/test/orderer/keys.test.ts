@@ -1,7 +1,7 @@
 /** A call with an idempotency key takes effect at most once, whatever clocks and members do. */
 import { utf8 } from '@bcos-ts/common'
+import { type GroupOptions, keyOf } from '@bcos-ts/fixtures/consensus/orderer/group'
 import { describe, expect, it } from 'vitest'
-import { type GroupOptions, keyOf } from './group.ts'
 import { Ledgers } from './ledger.ts'
 
 const HOUR_MS = 3_600_000

@@ -3,8 +3,8 @@
  * @module
  */
 import { fromUtf8, utf8 } from '@bcos-ts/common/internal'
+import { Group, type GroupOptions, type Init } from '@bcos-ts/fixtures/consensus/orderer/group'
 import type { OrdererMember } from '../../src/index.ts'
-import { Group, type GroupOptions, type Init } from './group.ts'
 
 export class Ledgers {
   readonly group: Group

@@ -1,6 +1,6 @@
 import { utf8 } from '@bcos-ts/common'
+import { Group } from '@bcos-ts/fixtures/consensus/orderer/group'
 import { describe, expect, it } from 'vitest'
-import { Group } from './group.ts'
 
 describe.each(['pbft', 'raft'] as const)('honest members with %s under load', (protocol) => {
   it(

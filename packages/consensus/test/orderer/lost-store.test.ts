@@ -1,7 +1,7 @@
 import { utf8 } from '@bcos-ts/common'
+import { Group } from '@bcos-ts/fixtures/consensus/orderer/group'
 import { Prng } from '@bcos-ts/testing/simulator'
 import { expect, it } from 'vitest'
-import { Group } from './group.ts'
 
 const SEEDS = Array.from({ length: 12 }, (_, index) => index + 1)
 

@@ -1,9 +1,16 @@
 import { utf8 } from '@bcos-ts/common'
+import {
+  Group,
+  type Init,
+  keyOf,
+  memberOf,
+  messageLike,
+  typeOf,
+} from '@bcos-ts/fixtures/consensus/orderer/group'
 import { decodeList, encodeBytes, encodeList } from '@bcos-ts/protocol/internal'
 import { describe, expect, it } from 'vitest'
 import { createOrderer, type Replica } from '../../src/index.ts'
 import { OrdererMessage } from '../../src/ordering/messages.ts'
-import { Group, type Init, keyOf, memberOf, messageLike, typeOf } from './group.ts'
 
 const DONE = { isDone: true, missingVotes: 0 }
 const missing = (missingVotes: number) => ({ isDone: false, missingVotes })

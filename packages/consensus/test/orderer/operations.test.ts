@@ -1,7 +1,13 @@
 import { createMetrics, fromUtf8, utf8 } from '@bcos-ts/common/internal'
+import {
+  type GroupOptions,
+  type Init,
+  keyOf,
+  memberOf,
+  type Options,
+} from '@bcos-ts/fixtures/consensus/orderer/group'
 import { describe, expect, it } from 'vitest'
 import type { ListedMember } from '../../src/index.ts'
-import { type GroupOptions, type Init, keyOf, memberOf, type Options } from './group.ts'
 import { Ledgers } from './ledger.ts'
 
 const DONE = { isDone: true, missingVotes: 0 }

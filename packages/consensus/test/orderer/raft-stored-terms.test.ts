@@ -1,7 +1,7 @@
+import { Group } from '@bcos-ts/fixtures/consensus/orderer/group'
 import { createSimulatedSuite } from '@bcos-ts/testing/simulator'
 import { describe, expect, it } from 'vitest'
 import { decodeRaftRecord, encodeRaftRecord } from '../../src/raft/record.ts'
-import { Group } from './group.ts'
 
 const suite = createSimulatedSuite()
 

@@ -4,6 +4,7 @@
  * `ORDERER_SEEDS=1-500` runs other seeds. `npm run test:mistakes -- orderer` plants a mistake in each of the three.
  */
 import { concatBytes, isBcosError, sleep, utf8 } from '@bcos-ts/common/internal'
+import { type Init, keyOf, oneOf, seedsOf, typeOf } from '@bcos-ts/fixtures/consensus/orderer/group'
 import { decodeList, encodeInteger, encodeList } from '@bcos-ts/protocol/internal'
 import {
   faultsEndMs,
@@ -13,7 +14,6 @@ import {
 } from '@bcos-ts/testing/internal/simulator'
 import { describe, expect, it } from 'vitest'
 import { OrdererMessage } from '../../src/ordering/messages.ts'
-import { type Init, keyOf, oneOf, seedsOf, typeOf } from './group.ts'
 import { Ledgers } from './ledger.ts'
 
 const [CHEATER, NEWCOMER, REPLICA, TWIN, ABSENT] = [3, 4, 5, 6, 7]

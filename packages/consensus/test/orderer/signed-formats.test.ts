@@ -4,6 +4,13 @@
  */
 import { concatBytes, utf8 } from '@bcos-ts/common'
 import {
+  type Init,
+  keyOf,
+  type Options,
+  seedsOf,
+  typeOf,
+} from '@bcos-ts/fixtures/consensus/orderer/group'
+import {
   decodeList,
   decodeTransaction,
   encodeBytes,
@@ -24,7 +31,6 @@ import { OrdererMessage } from '../../src/ordering/messages.ts'
 import { decodeSignedManifest, verifyCertificate } from '../../src/ordering/snapshot.ts'
 import { ValuePool } from '../../src/ordering/value-pool.ts'
 import { alter, unlessRefused } from './alter.ts'
-import { type Init, keyOf, type Options, seedsOf, typeOf } from './group.ts'
 import { Ledgers } from './ledger.ts'
 
 const CHANGES = 2000

@@ -3,6 +3,7 @@
  * `ORDERER_SEEDS=1-500` runs other seeds.
  */
 import { utf8 } from '@bcos-ts/common'
+import { Group, type Init, keyOf, seedsOf, typeOf } from '@bcos-ts/fixtures/consensus/orderer/group'
 import {
   faultsEndMs,
   injectFaults,
@@ -12,7 +13,6 @@ import {
 import { describe, expect, it } from 'vitest'
 import { OrdererMessage } from '../../src/ordering/messages.ts'
 import { PART_BYTES } from '../../src/ordering/snapshot.ts'
-import { Group, type Init, keyOf, seedsOf, typeOf } from './group.ts'
 
 const CHEATER = 3
 /** Member 4 is added, member 0 is removed, and member 5 is added. Four members or more always remain. */

@@ -4,6 +4,7 @@
  * @module
  */
 import { every as repeat, sleep } from '@bcos-ts/common/internal'
+import { Group, type GroupOptions, type Init } from '@bcos-ts/fixtures/consensus/orderer/group'
 import {
   CopyCounter,
   drawIdleMs,
@@ -14,7 +15,6 @@ import {
 } from '@bcos-ts/testing/simulator'
 import { VALUE_BYTES_MAX } from '../../src/ordering/bundle.ts'
 import { PROTOCOLS } from '../../src/ordering/protocols.ts'
-import { Group, type GroupOptions, type Init } from './group.ts'
 
 const SHORT = 32
 const COPIES_MAX = 2

@@ -1,6 +1,6 @@
+import { seedsOf } from '@bcos-ts/fixtures/consensus/orderer/group'
 /** `ORDERER_SEEDS=1-500` runs other seeds. */
 import { describe, it } from 'vitest'
-import { seedsOf } from './group.ts'
 import { SiteRun } from './site-run.ts'
 
 describe.each(['pbft', 'raft'] as const)('an orderer with %s at a real site', (protocol) => {

@@ -1,6 +1,6 @@
 import { createLogger, sleep, utf8 } from '@bcos-ts/common/internal'
+import { Group, type Init } from '@bcos-ts/fixtures/consensus/orderer/group'
 import { describe, expect, it } from 'vitest'
-import { Group, type Init } from './group.ts'
 
 const slowDeliver = ({ deliver, timers }: Init, ms: number): Partial<Init> => ({
   deliver: (...value): unknown => sleep(timers!, ms).then(() => deliver(...value)),

@@ -1,10 +1,17 @@
 import { concatBytes, utf8 } from '@bcos-ts/common'
+import {
+  Group,
+  type Init,
+  keyOf,
+  memberOf,
+  messageLike,
+  typeOf,
+} from '@bcos-ts/fixtures/consensus/orderer/group'
 import { decodeList, encodeBytes, encodeList } from '@bcos-ts/protocol/internal'
 import { describe, expect, it } from 'vitest'
 import { createOrderer } from '../../src/index.ts'
 import { OrdererMessage } from '../../src/ordering/messages.ts'
 import { PART_BYTES } from '../../src/ordering/snapshot.ts'
-import { Group, type Init, keyOf, memberOf, messageLike, typeOf } from './group.ts'
 
 const THREE_PARTS = 2 * PART_BYTES + 100
 

@@ -4,8 +4,8 @@
  */
 import { readFileSync } from 'node:fs'
 import { fromHex } from '@bcos-ts/common'
+import type { Disk } from '@bcos-ts/fixtures/consensus/orderer/group'
 import { describe, expect, it } from 'vitest'
-import type { Disk } from './group.ts'
 import { Ledgers } from './ledger.ts'
 
 const TOO_LATE = { code: 'CONSENSUS_RETRY_TOO_LATE' }

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { fromHex } from '@bcos-ts/common'
+import { type Disk, Group } from '@bcos-ts/fixtures/consensus/orderer/group'
 import { describe, expect, it } from 'vitest'
-import { type Disk, Group } from './group.ts'
 
 const stored: Record<'pbft' | 'raft', Record<string, string>[]> = JSON.parse(
   readFileSync(new URL('../../vectors/orderer-0.4.0.json', import.meta.url), 'utf8'),

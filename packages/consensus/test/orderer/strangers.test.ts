@@ -1,7 +1,7 @@
 import { concatBytes, createLogger, fromUtf8, utf8 } from '@bcos-ts/common/internal'
+import { Group, type Init, keyOf } from '@bcos-ts/fixtures/consensus/orderer/group'
 import { describe, expect, it } from 'vitest'
 import { createOrderer } from '../../src/index.ts'
-import { Group, type Init, keyOf } from './group.ts'
 
 const throwing = (): never => {
   throw new Error('a bug of the program')

@@ -5,16 +5,16 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { utf8 } from '@bcos-ts/common'
-import { Prng } from '@bcos-ts/testing/simulator'
-import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import { Group, type Init, keyOf, memberOf } from '@bcos-ts/fixtures/consensus/orderer/group'
 import {
   buildEarlierRelease,
   EARLIER_RELEASE,
   hasEarlierRelease,
   RELEASES,
-} from '../../../e2e/test/alliance/earlier-release.ts'
+} from '@bcos-ts/fixtures/releases/earlier-release'
+import { Prng } from '@bcos-ts/testing/simulator'
+import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import type { createOrderer, OrdererInit } from '../../src/index.ts'
-import { Group, type Init, keyOf, memberOf } from './group.ts'
 import { Ledgers } from './ledger.ts'
 
 const note = hasEarlierRelease ? '' : ' (skipped: run git fetch --unshallow)'

@@ -1,4 +1,5 @@
 import { concatBytes, fromUtf8, utf8 } from '@bcos-ts/common/internal'
+import { messageLike, typeOf } from '@bcos-ts/fixtures/consensus/orderer/group'
 import { decodeList, encodeBytes, encodeList } from '@bcos-ts/protocol/internal'
 import {
   createSimulatedSuite,
@@ -18,7 +19,6 @@ import {
   encodeSignedFields,
   PacketId,
 } from '../../src/pbft/index.ts'
-import { messageLike, typeOf } from './group.ts'
 
 const suite = createSimulatedSuite()
 const KEYS = [1, 2, 3, 4].map((byte) => suite.keyPair(new Uint8Array(32).fill(byte)))

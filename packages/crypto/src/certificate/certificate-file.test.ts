@@ -1,7 +1,7 @@
 import { concatBytes, fromUtf8, utf8 } from '@bcos-ts/common/internal'
+import { outsideFile } from '@bcos-ts/fixtures/crypto/outside-files'
 import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { outsideFile } from '../../test/outside-files.ts'
 import { encodePem, toBase64 } from '../der/pem.ts'
 import { DerReader } from '../der/read.ts'
 import { encodeSec1 } from '../key-file/ec-key.ts'

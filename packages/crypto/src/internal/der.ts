@@ -5,3 +5,4 @@
 export * from '../der/index.ts'
 export { OID } from '../der/oid.ts'
 export { bitString, integer, octetString, sequence } from '../der/write.ts'
+export { fromBase64 } from '../der/pem.ts'

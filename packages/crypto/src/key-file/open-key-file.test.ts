@@ -1,8 +1,8 @@
 // @module-tag system
 import { bytesToBigInt, fromHex, isBcosError, toHex, utf8 } from '@bcos-ts/common'
+import { outsideFile } from '@bcos-ts/fixtures/crypto/outside-files'
 import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { outsideFile } from '../../test/outside-files.ts'
 import vectors from '../../vectors/key-files-of-tools.json' with { type: 'json' }
 import type { Curve } from '../curve.ts'
 import { encodePem, fromBase64, toBase64 } from '../der/pem.ts'

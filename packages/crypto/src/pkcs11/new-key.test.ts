@@ -1,7 +1,7 @@
 // @module-tag system
 import { execFileSync } from 'node:child_process'
+import { createSoftToken, HAS_OPENSC, SOFTHSM } from '@bcos-ts/fixtures/crypto/soft-token'
 import { expect, it, onTestFinished } from 'vitest'
-import { createSoftToken, HAS_OPENSC, SOFTHSM } from '../../test/soft-token.ts'
 import { generateKeyBeside } from './new-key.ts'
 
 const isMissing = SOFTHSM === undefined || !HAS_OPENSC

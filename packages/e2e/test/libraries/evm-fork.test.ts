@@ -7,11 +7,11 @@ import { to0x } from '@bcos-ts/common'
 import { guomiSuite } from '@bcos-ts/crypto'
 import { startDevChain } from '@bcos-ts/dev-chain'
 import { createEvm, type ForkOptions, forkOf } from '@bcos-ts/evm-adapter'
+import { listsFor } from '@bcos-ts/fixtures/evm-adapter/standalone/lists'
 import { startDevNode } from '@bcos-ts/node'
 import { parseAbi } from '@bcos-ts/protocol/abi'
 import { Client, Contract, generateAccount, httpTransport } from '@bcos-ts/sdk'
 import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest'
-import { listsFor } from '../../../evm-adapter/test/standalone/lists.ts'
 
 const Lists = listsFor('istanbul')
 const BYTECODE = `0x${Object(Lists).evm.bytecode.object}`

@@ -1,8 +1,8 @@
 import { startDevChain } from '@bcos-ts/dev-chain'
 import { createEvm } from '@bcos-ts/evm-adapter'
+import { compileContracts } from '@bcos-ts/fixtures/evm-adapter/standalone/contracts'
 import { type Abi, createWalletClient, erc20Abi, http, parseAbi, publicActions, toHex } from 'viem'
 import { expect, expectTypeOf, it, onTestFinished } from 'vitest'
-import { compileContracts } from '../../../evm-adapter/test/standalone/contracts.ts'
 
 const { Token } = compileContracts()
 const BOB = `0x${'b0'.repeat(20)}` as const

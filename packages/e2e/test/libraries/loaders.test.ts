@@ -4,13 +4,13 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { promisify } from 'node:util'
 import { startDevChain } from '@bcos-ts/dev-chain'
+import { folderOf } from '@bcos-ts/fixtures/packages'
 import type { DevNode } from '@bcos-ts/node'
 import { build, type BuildOptions } from 'esbuild'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 // @module-tag system
 /** The SDK and the cryptography work, however a program loads them. */
-import { folderOf } from '../../../../scripts/package-folders.mjs'
-import { installArchives } from '../install-archives.ts'
+import { installArchives } from '../support/install-archives.ts'
 
 const HERE = import.meta.dirname
 const WITH_COMMONJS = ['common', 'crypto', 'protocol', 'light-client', 'secure-link', 'sdk']

@@ -1,12 +1,13 @@
-// @module-tag system
 import { execFileSync } from 'node:child_process'
 import { mkdirSync, mkdtempSync, realpathSync, rmSync, symlinkSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
+// @module-tag system
+import { folderOf } from '@bcos-ts/fixtures/packages'
 import { build } from 'esbuild'
 import { expect, it, onTestFinished } from 'vitest'
 
-const LEVEL = join(import.meta.dirname, '../../../storage-crud/node_modules/classic-level')
+const LEVEL = join(folderOf('storage-crud'), 'node_modules/classic-level')
 
 async function bundled(contents: string, format: 'cjs' | 'esm') {
   const cwd = mkdtempSync(join(tmpdir(), 'node-bundle-'))

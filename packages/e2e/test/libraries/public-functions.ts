@@ -1,6 +1,6 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { folderOf } from '../../../../scripts/package-folders.mjs'
+import { folderOf } from '@bcos-ts/fixtures/packages'
 
 /** The formatter ends the parameters on their first line, or at the start of a line. */
 const FUNCTION = /^export (?:async )?function\*? (\w+)[^(]*\((\n[^]*?\n|.*)\): /gm

@@ -1,9 +1,9 @@
 import { toHex } from '@bcos-ts/common'
 import { startDevNode } from '@bcos-ts/node'
 import { Client, Contract, generateAccount, httpTransport } from '@bcos-ts/sdk'
+import { compileText } from '@bcos-ts/solidity'
 import { encodeFunctionData, erc20Abi, parseAbi } from 'viem'
 import { expect, expectTypeOf, it, onTestFinished } from 'vitest'
-import { compileText } from '../../../solidity/src/compile.ts'
 
 const SOURCE = `
 pragma solidity ^0.8.0;

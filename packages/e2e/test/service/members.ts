@@ -11,8 +11,8 @@ import { serviceInitOf } from '@bcos-ts/provision/internal/service'
 import { httpTransport } from '@bcos-ts/sdk'
 import type { ServiceInit } from '@bcos-ts/service'
 import { LOCAL_ACTOR, ServiceClient, ServiceGateway } from '@bcos-ts/service/internal'
-import type { TestAlliance } from '../alliance/fixture.ts'
-import type { Machine } from '../alliance/machines.ts'
+import type { TestAlliance } from '../members/fixture.ts'
+import type { Machine } from '../members/machines.ts'
 
 export const GROUP = 2
 /** A stalled console closes an idle connection before it reads the next request from it. */

@@ -1,6 +1,6 @@
 import { createRequire } from 'node:module'
 import { fromHex } from '@bcos-ts/common'
-import { runSolc } from '../../../solidity/test/solc.ts'
+import { runSolc } from '@bcos-ts/fixtures/solidity/solc'
 
 const require = createRequire(import.meta.url)
 

@@ -2,11 +2,11 @@
 import { once } from 'node:events'
 import { createServer } from 'node:http'
 import { toHex } from '@bcos-ts/common'
+import { compileContracts } from '@bcos-ts/fixtures/evm-adapter/standalone/contracts'
+import { openBrowser, whyNoBrowser } from '@bcos-ts/fixtures/web/browser'
 import { build } from 'esbuild'
 import { expect, it, onTestFinished } from 'vitest'
-import { openBrowser, whyNoBrowser } from '../../../web/test/browser.ts'
 import { createEvm } from '../../src/index.ts'
-import { compileContracts } from './contracts.ts'
 
 const { Shop, Token } = compileContracts()
 const ALICE = `0x${'a1'.repeat(20)}`

@@ -1,7 +1,7 @@
+import { compile } from '@bcos-ts/fixtures/evm-adapter/standalone/compile'
 import { describe, expect, it, vi } from 'vitest'
 import { createEvm, formatTrace, type StateSource } from '../../src/index.ts'
 import { Runner } from '../../src/standalone/runner.ts'
-import { compile } from './compile.ts'
 
 const artifact = compile(
   `contract Vault { mapping(uint => uint) public slots; event Put(uint key); error Full(uint most);

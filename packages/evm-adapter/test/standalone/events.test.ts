@@ -1,6 +1,6 @@
+import { compile } from '@bcos-ts/fixtures/evm-adapter/standalone/compile'
 import { describe, expect, it } from 'vitest'
 import { createEvm } from '../../src/index.ts'
-import { compile } from './compile.ts'
 
 const artifact = compile(`
 contract Left { uint immutable id; event Moved(uint indexed a, uint b); error No(uint a, uint b);

@@ -2,9 +2,9 @@ import { execFileSync } from 'node:child_process'
 import { createHash } from 'node:crypto'
 import { to0x } from '@bcos-ts/common'
 import { guomiSuite, sm3 } from '@bcos-ts/crypto'
+import { compileContracts } from '@bcos-ts/fixtures/evm-adapter/standalone/contracts'
 import { describe, expect, expectTypeOf, it } from 'vitest'
 import { createEvm } from '../../src/index.ts'
-import { compileContracts } from './contracts.ts'
 
 const today = compileContracts()
 const istanbul = compileContracts('istanbul')

@@ -1,6 +1,6 @@
+import { listsFor } from '@bcos-ts/fixtures/evm-adapter/standalone/lists'
 import { describe, expect, it } from 'vitest'
 import { createEvm, type Hardfork } from '../../src/index.ts'
-import { listsFor } from './lists.ts'
 
 const Lists = listsFor('istanbul')
 const RICH = `0x${'71'.repeat(20)}`

@@ -3,6 +3,7 @@ import { fromHex, toHex } from '@bcos-ts/common'
 import { standardSuite as suite } from '@bcos-ts/crypto'
 import { createEvm, formatTrace, tableAccountState } from '@bcos-ts/evm-adapter'
 import { executeTransaction, type World } from '@bcos-ts/executor/internal'
+import { compile } from '@bcos-ts/fixtures/evm-adapter/standalone/compile'
 import {
   createNativeContracts,
   defineContract,
@@ -17,7 +18,6 @@ import { createBlockTables, createMemoryStorage } from '@bcos-ts/storage-crud'
 import * as fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { assembleParts } from '../../src/standalone/parts.ts'
-import { compile } from './compile.ts'
 
 const notes = defineContract({
   name: 'Notes',

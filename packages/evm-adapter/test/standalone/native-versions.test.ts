@@ -7,9 +7,9 @@ import {
   forkOf,
   type SendResult,
 } from '@bcos-ts/evm-adapter'
+import { compile } from '@bcos-ts/fixtures/evm-adapter/standalone/compile'
 import { defineContract, forEvm } from '@bcos-ts/precompiled'
 import { describe, expect, expectTypeOf, it } from 'vitest'
-import { compile } from './compile.ts'
 
 const PLACE = { name: 'Meter', address: 0x5200 } as const
 const first = defineContract({

@@ -1,13 +1,13 @@
 import { fromHex } from '@bcos-ts/common'
 import { standardSuite } from '@bcos-ts/crypto'
 import { executeTransaction } from '@bcos-ts/executor/internal'
+import { compileContracts } from '@bcos-ts/fixtures/evm-adapter/standalone/contracts'
 import { ETHEREUM_ACCOUNTS } from '@bcos-ts/protocol/internal/ethereum'
 import * as fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { createEvm, tableAccountState } from '../../src/index.ts'
 import { assembleParts } from '../../src/standalone/parts.ts'
 import { emptyTables } from '../world.ts'
-import { compileContracts } from './contracts.ts'
 
 const { Shop, Mortal } = compileContracts('istanbul')
 const SENDER = 'a1'.repeat(20)

@@ -1,9 +1,9 @@
 import { concatBytes } from '@bcos-ts/common'
 import { sha256 } from '@bcos-ts/crypto'
+import { compileContracts } from '@bcos-ts/fixtures/evm-adapter/standalone/contracts'
 import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { createEvm } from '../../src/index.ts'
-import { compileContracts } from './contracts.ts'
 
 const { Shop, Token, Mortal } = compileContracts('istanbul')
 const PEOPLE = ['a1', 'b2', '0c'].map((digits) => `0x${digits.repeat(20)}`)

@@ -1,7 +1,4 @@
 import { toHex } from '@bcos-ts/common'
-import { isMatch, type LogPattern } from '@bcos-ts/protocol/internal'
-import { BALANCES_ADDRESS } from '@bcos-ts/protocol/internal/ethereum'
-import { expect, it, onTestFinished } from 'vitest'
 import {
   addressOf,
   blockOf,
@@ -11,7 +8,10 @@ import {
   TOKEN,
   transferLog,
   wordOf,
-} from '../../test/made-chain.ts'
+} from '@bcos-ts/fixtures/indexer/made-chain'
+import { isMatch, type LogPattern } from '@bcos-ts/protocol/internal'
+import { BALANCES_ADDRESS } from '@bcos-ts/protocol/internal/ethereum'
+import { expect, it, onTestFinished } from 'vitest'
 
 const patternOf = (addresses: readonly string[], ...topics: string[][]): LogPattern => ({
   addresses: new Set(addresses),

@@ -1,10 +1,16 @@
 import { concatBytes, toHex } from '@bcos-ts/common'
+import {
+  openTestChain,
+  propose,
+  suite,
+  testNodes,
+  transaction,
+} from '@bcos-ts/fixtures/ledger/chain-kit'
 import { encodeBlock, Transaction } from '@bcos-ts/protocol'
 import type { TableStorage } from '@bcos-ts/protocol/ports'
 import { cachedStorage, createMemoryStorage } from '@bcos-ts/storage-crud'
 import { createByteTables, createMemoryByteStore } from '@bcos-ts/storage-crud/bytes'
 import { expect, it } from 'vitest'
-import { openTestChain, propose, suite, testNodes, transaction } from '../../test/chain-kit.ts'
 
 const nodes = testNodes(1)
 const some = (length: number): Transaction[] => Array.from({ length }, () => transaction())

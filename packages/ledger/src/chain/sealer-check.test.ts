@@ -1,6 +1,6 @@
+import { suite, testNodes } from '@bcos-ts/fixtures/ledger/chain-kit'
 import type { BlockSignature, NodeId } from '@bcos-ts/protocol'
 import { describe, expect, it } from 'vitest'
-import { suite, testNodes } from '../../test/chain-kit.ts'
 import { assertSigned, SealerCheck } from './sealer-check.ts'
 
 const nodes = testNodes(8)

@@ -1,4 +1,5 @@
 import { fromHex, isBcosError, toHex } from '@bcos-ts/common'
+import { suite } from '@bcos-ts/fixtures/ledger/chain-kit'
 import {
   decodeBlock,
   encodeBlock,
@@ -11,7 +12,6 @@ import {
 } from '@bcos-ts/protocol/internal'
 import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { suite } from '../../test/chain-kit.ts'
 import { type DerivedVectors, factOf, readVectors } from '../../test/vectors.ts'
 import { decodeSyncPacket, encodeSyncPacket, type SyncPacket } from './packet.ts'
 

@@ -1,5 +1,5 @@
+import { suite } from '@bcos-ts/fixtures/ledger/chain-kit'
 import { describe, expect, it } from 'vitest'
-import { suite } from '../../test/chain-kit.ts'
 import type { NodeStatus } from './packet.ts'
 import { MarkedPeer, markStatus } from './status-mark.ts'
 

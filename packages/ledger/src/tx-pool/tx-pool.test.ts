@@ -1,5 +1,15 @@
 import { createLogger, fromHex, type LogRecord } from '@bcos-ts/common'
 import {
+  CHAIN_ID,
+  GROUP_ID,
+  mine,
+  openTestChain,
+  suite,
+  type TestChain,
+  testNodes,
+  transaction,
+} from '@bcos-ts/fixtures/ledger/chain-kit'
+import {
   decodeList,
   decodeTransaction,
   encodeBytes,
@@ -9,16 +19,6 @@ import {
 import type { SubmissionOutcome } from '@bcos-ts/protocol/internal/ports'
 import { mirrored } from '@bcos-ts/testing/internal/arbitraries'
 import { beforeEach, describe, expect, it } from 'vitest'
-import {
-  CHAIN_ID,
-  GROUP_ID,
-  mine,
-  openTestChain,
-  suite,
-  type TestChain,
-  testNodes,
-  transaction,
-} from '../../test/chain-kit.ts'
 import { readVectors } from '../../test/vectors.ts'
 import { World } from '../../test/world.ts'
 import { PoolResult } from './results.ts'

@@ -1,6 +1,6 @@
+import { suite, transaction } from '@bcos-ts/fixtures/ledger/chain-kit'
 import { Transaction } from '@bcos-ts/protocol'
 import { expect, it } from 'vitest'
-import { suite, transaction } from '../../test/chain-kit.ts'
 import { NO_SLOT } from '../slots/slot-list.ts'
 import { Waiting } from './waiting.ts'
 

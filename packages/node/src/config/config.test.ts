@@ -1,5 +1,6 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { folderOf } from '@bcos-ts/fixtures/packages'
 import { versionRules } from '@bcos-ts/protocol'
 import { parseGenesisFile, parseIni } from '@bcos-ts/protocol/internal/ini'
 import { settingsText } from '@bcos-ts/protocol/internal/templates'
@@ -193,11 +194,11 @@ describe('every value', () => {
   it('is used by the node', () => {
     // The log files are written by telemetry, and network limits the flow.
     const roots = [
-      '../../../ledger/src/tx-pool/shares',
-      '..',
-      '../../../telemetry/src/log',
-      '../../../network/src',
-    ].map((path) => join(import.meta.dirname, path))
+      join(folderOf('ledger'), 'src/tx-pool/shares'),
+      join(folderOf('node'), 'src'),
+      join(folderOf('telemetry'), 'src/log'),
+      join(folderOf('network'), 'src'),
+    ]
     const sources = roots
       .flatMap((root) =>
         readdirSync(root, { recursive: true, encoding: 'utf8' })

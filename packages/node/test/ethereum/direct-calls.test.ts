@@ -1,14 +1,6 @@
 /** Code that an account calls, pays or delegates to cannot use its permissions to administer the group. */
 import { EMPTY_BYTES, toHex } from '@bcos-ts/common/internal'
-import {
-  type Address,
-  GROUP_MEMBERS_ADDRESS,
-  TransactionStatus as Status,
-} from '@bcos-ts/protocol/internal'
-import { BALANCES_ADDRESS } from '@bcos-ts/protocol/internal/ethereum'
-import { describe, expect, it } from 'vitest'
-import { assembled } from '../memory-chain.ts'
-import { always, at, callData, forwarder } from './code.ts'
+import { always, at, callData, forwarder } from '@bcos-ts/fixtures/node/ethereum/code'
 import {
   ALICE,
   authorization,
@@ -19,7 +11,15 @@ import {
   MEMBER,
   SEALER,
   textOf,
-} from './group.ts'
+} from '@bcos-ts/fixtures/node/ethereum/group'
+import { assembled } from '@bcos-ts/fixtures/node/memory-chain'
+import {
+  type Address,
+  GROUP_MEMBERS_ADDRESS,
+  TransactionStatus as Status,
+} from '@bcos-ts/protocol/internal'
+import { BALANCES_ADDRESS } from '@bcos-ts/protocol/internal/ethereum'
+import { describe, expect, it } from 'vitest'
 
 const hex = (address: Address): string => `0x${address}`
 const NOT_DIRECT = 'A contract cannot administer the group. Send the transaction directly'

@@ -2,13 +2,15 @@
 import { toHex } from '@bcos-ts/common'
 import { until } from '@bcos-ts/common/internal/testing'
 import { createInterpreter } from '@bcos-ts/evm-adapter'
-import { type Address, TransactionStatus as Status } from '@bcos-ts/protocol'
-import type { VirtualMachine, VmStatus } from '@bcos-ts/protocol/ports'
-import * as fc from 'fast-check'
-import { describe, expect, it } from 'vitest'
-import { Cluster } from '../cluster.ts'
-import { assembled, deployer, suite } from '../memory-chain.ts'
-import { at, callData, FACTORY, RETURN_TOP, SCRIPT, script } from './code.ts'
+import { Cluster } from '@bcos-ts/fixtures/node/cluster'
+import {
+  at,
+  callData,
+  FACTORY,
+  RETURN_TOP,
+  SCRIPT,
+  script,
+} from '@bcos-ts/fixtures/node/ethereum/code'
 import {
   ALICE,
   authorization,
@@ -19,7 +21,12 @@ import {
   Group,
   interpreter,
   POOR,
-} from './group.ts'
+} from '@bcos-ts/fixtures/node/ethereum/group'
+import { assembled, deployer, suite } from '@bcos-ts/fixtures/node/memory-chain'
+import { type Address, TransactionStatus as Status } from '@bcos-ts/protocol'
+import type { VirtualMachine, VmStatus } from '@bcos-ts/protocol/ports'
+import * as fc from 'fast-check'
+import { describe, expect, it } from 'vitest'
 
 /** Instructions by the number of their operands. Those of the first list leave a value. */
 const LEAVING = [

@@ -1,3 +1,6 @@
+import type { Party } from '@bcos-ts/fixtures/node/closed-chain'
+import { callData, forwarder } from '@bcos-ts/fixtures/node/ethereum/code'
+import { ALICE, BOB, Group, POOR, textOf } from '@bcos-ts/fixtures/node/ethereum/group'
 // @module-tag long
 import {
   createHiddenAsset,
@@ -12,9 +15,6 @@ import {
 import { decodeAbi } from '@bcos-ts/protocol/abi'
 import { type Receipt, withHiddenTransfers } from '@bcos-ts/protocol/internal'
 import { expect, it } from 'vitest'
-import type { Party } from '../closed-chain.ts'
-import { callData, forwarder } from './code.ts'
-import { ALICE, BOB, Group, POOR, textOf } from './group.ts'
 
 it('pays a hidden amount with transactions of both kinds', { tags: 'long' }, async () => {
   const group = await Group.open({ rules: withHiddenTransfers() })

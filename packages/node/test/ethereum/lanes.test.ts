@@ -1,11 +1,18 @@
+import { partyOf } from '@bcos-ts/fixtures/node/closed-chain'
+import { callData } from '@bcos-ts/fixtures/node/ethereum/code'
+import {
+  ALICE,
+  COINBASE,
+  ETHER,
+  type Fields,
+  Group,
+  MEMBER,
+} from '@bcos-ts/fixtures/node/ethereum/group'
 /** The group compares each block, its notes and its work with serial execution. */
 import type { Address } from '@bcos-ts/protocol'
 import { BALANCES_ADDRESS } from '@bcos-ts/protocol/internal/ethereum'
 import * as fc from 'fast-check'
 import { expect, it } from 'vitest'
-import { partyOf } from '../closed-chain.ts'
-import { callData } from './code.ts'
-import { ALICE, COINBASE, ETHER, type Fields, Group, MEMBER } from './group.ts'
 
 /** Under any selector: moves an amount, logs the new balance of the receiver, and then reverts if the amount is 3. */
 const TOKEN =

@@ -1,20 +1,16 @@
 /** Permissions, freezing, closed groups, tables and money, for both kinds of transactions. */
 import { bytesToBigInt, toHex } from '@bcos-ts/common'
 import { leastGas } from '@bcos-ts/executor'
-import { decodeAbi } from '@bcos-ts/protocol/abi'
+import type { Party } from '@bcos-ts/fixtures/node/closed-chain'
 import {
-  type Address,
-  GROUP_MEMBERS_ADDRESS,
-  ResultCode,
-  type Transaction,
-  TransactionStatus as Status,
-  ZERO_ADDRESS,
-} from '@bcos-ts/protocol/internal'
-import { BALANCES_ADDRESS } from '@bcos-ts/protocol/internal/ethereum'
-import { describe, expect, it } from 'vitest'
-import type { Party } from '../closed-chain.ts'
-import { assembled, deployer, suite } from '../memory-chain.ts'
-import { at, callData, FACTORY, forwarder, RETURN_TOP, SCRIPT, script } from './code.ts'
+  at,
+  callData,
+  FACTORY,
+  forwarder,
+  RETURN_TOP,
+  SCRIPT,
+  script,
+} from '@bcos-ts/fixtures/node/ethereum/code'
 import {
   ALICE,
   authorization,
@@ -26,7 +22,19 @@ import {
   POOR,
   SEALER,
   textOf,
-} from './group.ts'
+} from '@bcos-ts/fixtures/node/ethereum/group'
+import { assembled, deployer, suite } from '@bcos-ts/fixtures/node/memory-chain'
+import { decodeAbi } from '@bcos-ts/protocol/abi'
+import {
+  type Address,
+  GROUP_MEMBERS_ADDRESS,
+  ResultCode,
+  type Transaction,
+  TransactionStatus as Status,
+  ZERO_ADDRESS,
+} from '@bcos-ts/protocol/internal'
+import { BALANCES_ADDRESS } from '@bcos-ts/protocol/internal/ethereum'
+import { describe, expect, it } from 'vitest'
 
 const [TABLES, PERMISSION, LIFE_CYCLE, GOVERNANCE] = [
   at(0x1001),

@@ -1,10 +1,18 @@
 /** Stored chains contain these results, so no release may change them. */
 import { toHex } from '@bcos-ts/common'
+import { at, callData, FACTORY, forwarder, RETURN_TOP } from '@bcos-ts/fixtures/node/ethereum/code'
+import {
+  ALICE,
+  authorization,
+  BOB,
+  ETHER,
+  Group,
+  MEMBER,
+  POOR,
+} from '@bcos-ts/fixtures/node/ethereum/group'
+import { deployer } from '@bcos-ts/fixtures/node/memory-chain'
 import { BALANCES_ADDRESS } from '@bcos-ts/protocol/internal/ethereum'
 import { expect, it } from 'vitest'
-import { deployer } from '../memory-chain.ts'
-import { at, callData, FACTORY, forwarder, RETURN_TOP } from './code.ts'
-import { ALICE, authorization, BOB, ETHER, Group, MEMBER, POOR } from './group.ts'
 
 /** Stores the time, and logs. */
 const CLOCK = `42 6001 55 33 6000 6000 a1 46 ${RETURN_TOP}`

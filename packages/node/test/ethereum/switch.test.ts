@@ -1,6 +1,17 @@
 /** A group that gets the extension by vote. */
 import { concatBytes, toHex } from '@bcos-ts/common'
 import type { KeyPair } from '@bcos-ts/crypto'
+import { at, callData, FACTORY, forwarder, RETURN_TOP } from '@bcos-ts/fixtures/node/ethereum/code'
+import {
+  ALICE,
+  BOB,
+  CHAIN_ID,
+  ETHER,
+  Group,
+  MEMBER,
+  SEALER,
+} from '@bcos-ts/fixtures/node/ethereum/group'
+import { assembled, deployer, suite } from '@bcos-ts/fixtures/node/memory-chain'
 import {
   ENABLE_EXTENSION,
   encodeExtensionProposal,
@@ -8,9 +19,6 @@ import {
   GROUP_MEMBERS_ADDRESS,
 } from '@bcos-ts/protocol/internal'
 import { expect, it } from 'vitest'
-import { assembled, deployer, suite } from '../memory-chain.ts'
-import { at, callData, FACTORY, forwarder, RETURN_TOP } from './code.ts'
-import { ALICE, BOB, CHAIN_ID, ETHER, Group, MEMBER, SEALER } from './group.ts'
 
 async function switchOn(group: Group, ...voters: readonly KeyPair[]): Promise<void> {
   const proposal = {

@@ -1,11 +1,14 @@
 /** Where transactions of a group with the extension differ from those of Ethereum, which the state tests cover. */
 import { bytesToBigInt, toHex } from '@bcos-ts/common'
 import { leastGas } from '@bcos-ts/executor'
-import { TransactionStatus as Status, ZERO_HASH } from '@bcos-ts/protocol/internal'
-import { BALANCES_ADDRESS, HEARTBEAT_ADDRESS } from '@bcos-ts/protocol/internal/ethereum'
-import { describe, expect, it } from 'vitest'
-import { assembled, deployer } from '../memory-chain.ts'
-import { at, callData, FACTORY, forwarder, RETURN_TOP, withLabels } from './code.ts'
+import {
+  at,
+  callData,
+  FACTORY,
+  forwarder,
+  RETURN_TOP,
+  withLabels,
+} from '@bcos-ts/fixtures/node/ethereum/code'
 import {
   ALICE,
   BOB,
@@ -18,7 +21,11 @@ import {
   POOR,
   SEALER,
   textOf,
-} from './group.ts'
+} from '@bcos-ts/fixtures/node/ethereum/group'
+import { assembled, deployer } from '@bcos-ts/fixtures/node/memory-chain'
+import { TransactionStatus as Status, ZERO_HASH } from '@bcos-ts/protocol/internal'
+import { BALANCES_ADDRESS, HEARTBEAT_ADDRESS } from '@bcos-ts/protocol/internal/ethereum'
+import { describe, expect, it } from 'vitest'
 
 const PAYEE = 'ab'.repeat(20)
 

@@ -1,14 +1,22 @@
 /** With the extension `work_receipts`, a transaction above the limit of work fails, and its account goes on. */
 import { fromHex } from '@bcos-ts/common'
+import { Executions, type ExecutionsInit } from '@bcos-ts/consensus/internal'
 import { completeProposal } from '@bcos-ts/consensus/internal/wire'
+import { at, callData } from '@bcos-ts/fixtures/node/ethereum/code'
+import {
+  ALICE,
+  BOB,
+  ETHER,
+  ethereumTransaction,
+  Group,
+  MEMBER,
+  textOf,
+} from '@bcos-ts/fixtures/node/ethereum/group'
+import { suite } from '@bcos-ts/fixtures/node/memory-chain'
 import { type Transaction, TransactionStatus } from '@bcos-ts/protocol'
 import { BALANCES_ADDRESS } from '@bcos-ts/protocol/internal/ethereum'
+import { effectivePrice } from '@bcos-ts/rpc/internal'
 import { describe, expect, it } from 'vitest'
-import { Executions, type ExecutionsInit } from '../../../consensus/src/driver/executions.ts'
-import { effectivePrice } from '../../../rpc/src/ethereum/listed-block.ts'
-import { suite } from '../memory-chain.ts'
-import { at, callData } from './code.ts'
-import { ALICE, BOB, ETHER, ethereumTransaction, Group, MEMBER, textOf } from './group.ts'
 
 const PAYEE = 'ab'.repeat(20)
 const GAS = 300_000_000n

@@ -1,10 +1,10 @@
+import { World } from '@bcos-ts/fixtures/precompiled/world'
 import { ResultCode, SystemTableName } from '@bcos-ts/protocol/internal'
 import { beforeEach, describe, expect, it } from 'vitest'
 import { crud } from '../../src/contracts/crud.ts'
 import { tableFactory } from '../../src/contracts/table-factory.ts'
 import { ALICE, BOB, Calls, textOf } from '../calls.ts'
 import { ruleVectors } from '../vectors.ts'
-import { World } from '../world.ts'
 
 const FAILED = { failed: 'PrecompiledError' }
 const CREATE = 'createTable(string,string,string)'

@@ -1,4 +1,5 @@
 import { bytesToText, EMPTY_BYTES } from '@bcos-ts/common/internal'
+import { World } from '@bcos-ts/fixtures/precompiled/world'
 import type { AbiValue } from '@bcos-ts/protocol/abi'
 import { accountTable, ResultCode, SystemTableName } from '@bcos-ts/protocol/internal'
 import { beforeEach, describe, expect, it } from 'vitest'
@@ -8,7 +9,6 @@ import { gasChargeManage } from '../../src/contracts/gas-charge-manage.ts'
 import type { NativeContract } from '../../src/index.ts'
 import { type Answer, Calls, type Failure, textOf } from '../calls.ts'
 import { type GovernanceStep, ruleVectors } from '../vectors.ts'
-import { World } from '../world.ts'
 
 const A = 'a1'.repeat(20)
 const B = 'b2'.repeat(20)

@@ -1,4 +1,7 @@
+import { join } from 'node:path'
 import { concatBytes, utf8 } from '@bcos-ts/common'
+import { folderOf } from '@bcos-ts/fixtures/packages'
+import { World } from '@bcos-ts/fixtures/precompiled/world'
 import {
   createHiddenAsset,
   createHiddenTransferVerifier,
@@ -16,7 +19,6 @@ import { hiddenTransferContracts, nativeAddress, solidityOf } from '../../src/in
 import { Calls } from '../calls.ts'
 import { AssetWorld, OWNERS } from '../hidden-assets.ts'
 import { compareTransfers } from '../random-transfers.ts'
-import { World } from '../world.ts'
 
 const [ALICE, BOB, CAROL] = OWNERS
 const GOLD = 'gold'
@@ -115,7 +117,7 @@ describe('the contracts for hidden transfers', () => {
   it('have the Solidity interface that the console ships', async () => {
     const extra = hiddenTransferContracts(createHiddenTransferVerifier())
     await expect(solidityOf(...extra)).toMatchFileSnapshot(
-      '../../../solidity/contracts/HiddenTransfers.sol',
+      join(folderOf('solidity'), 'contracts/HiddenTransfers.sol'),
     )
   })
 

@@ -1,11 +1,12 @@
 import { readFileSync } from 'node:fs'
 import { textToBytes, toHex } from '@bcos-ts/common'
 import { keccak256 } from '@bcos-ts/crypto'
+import { fileOf } from '@bcos-ts/fixtures/packages'
+import { World } from '@bcos-ts/fixtures/precompiled/world'
 import { encodeAbi } from '@bcos-ts/protocol/abi'
 import { describe, expect, it } from 'vitest'
 import { nativeAddress } from '../../src/index.ts'
 import { Calls } from '../calls.ts'
-import { World } from '../world.ts'
 
 interface Case {
   readonly name: string
@@ -43,7 +44,7 @@ interface Vectors {
 }
 
 const vectors: Vectors = JSON.parse(
-  readFileSync(new URL('../../../privacy/vectors/contracts.json', import.meta.url), 'utf8'),
+  readFileSync(fileOf('privacy', 'vectors/contracts.json'), 'utf8'),
 )
 
 const world = await new World().start()

@@ -1,3 +1,4 @@
+import { World } from '@bcos-ts/fixtures/precompiled/world'
 import type { AbiValue } from '@bcos-ts/protocol/abi'
 import { accountTable, ResultCode, SystemTableName, ZERO_ADDRESS } from '@bcos-ts/protocol/internal'
 import { beforeEach, describe, expect, it } from 'vitest'
@@ -7,7 +8,6 @@ import { permission } from '../../src/contracts/permission.ts'
 import { systemConfig } from '../../src/contracts/system-config.ts'
 import type { NativeContract } from '../../src/index.ts'
 import { ALICE, BOB, Calls } from '../calls.ts'
-import { World } from '../world.ts'
 
 const CAROL = 'ca'.repeat(20)
 const CONTRACT = 'c0'.repeat(20)

@@ -1,4 +1,5 @@
 import { utf8ToText } from '@bcos-ts/common'
+import { World } from '@bcos-ts/fixtures/precompiled/world'
 import { accountTable, SystemTableName, ZERO_ADDRESS } from '@bcos-ts/protocol/internal'
 import { beforeEach, describe, expect, it } from 'vitest'
 import { conditionObject } from '../../src/contracts/condition.ts'
@@ -10,7 +11,6 @@ import { tableFactory } from '../../src/contracts/table-factory.ts'
 import { tableObject } from '../../src/contracts/table.ts'
 import { memoryGas } from '../../src/framework/gas-meter.ts'
 import { addressOf, ALICE, BOB, Calls } from '../calls.ts'
-import { World } from '../world.ts'
 
 const CREATE = 'createTable(string,string,string)'
 const OPEN = 'openTable(string)'

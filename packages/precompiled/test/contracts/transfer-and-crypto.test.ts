@@ -8,6 +8,7 @@ import {
   toHex,
 } from '@bcos-ts/common'
 import { keccak256, portableSm2, sm3 } from '@bcos-ts/crypto'
+import { nativeCrypto, World } from '@bcos-ts/fixtures/precompiled/world'
 import type { AbiValue } from '@bcos-ts/protocol/abi'
 import { ResultCode, SystemTableName } from '@bcos-ts/protocol/internal'
 import { beforeEach, describe, expect, it } from 'vitest'
@@ -18,7 +19,6 @@ import { workingSealerManager } from '../../src/contracts/working-sealer-manager
 import { helloWorld, nativeAddress } from '../../src/index.ts'
 import { ALICE, BOB, Calls } from '../calls.ts'
 import { ruleVectors } from '../vectors.ts'
-import { nativeCrypto, World } from '../world.ts'
 
 const MAX = 2n ** 256n - 1n
 const CONTRACT = 'c0'.repeat(20)

@@ -1,5 +1,6 @@
 /** What native contracts of older chains do otherwise; recorded chains of each version are replayed in `node`. */
 import { EMPTY_BYTES, toHex } from '@bcos-ts/common/internal'
+import { World } from '@bcos-ts/fixtures/precompiled/world'
 import { accountTable, ResultCode, SystemTableName, versionRules } from '@bcos-ts/protocol/internal'
 import { describe, expect, it } from 'vitest'
 import { chainGovernance } from '../../src/contracts/chain-governance.ts'
@@ -14,7 +15,6 @@ import { tableFactory } from '../../src/contracts/table-factory.ts'
 import { tableObject } from '../../src/contracts/table.ts'
 import { nativeAddress } from '../../src/index.ts'
 import { addressOf, ALICE, BOB, Calls } from '../calls.ts'
-import { World } from '../world.ts'
 
 const CONTRACT = 'c0'.repeat(20)
 

@@ -1,9 +1,13 @@
 /** A program of the model on the shipping contracts, without a virtual machine between them. */
 import { bytesToText, toHex } from '@bcos-ts/common'
+import type {
+  CallStep,
+  ProgramTransaction,
+  Step,
+} from '@bcos-ts/fixtures/precompiled/model/programs'
+import type { BlockWorld, World } from '@bcos-ts/fixtures/precompiled/world'
 import type { StateTables } from '@bcos-ts/protocol/ports'
 import { ALICE, Calls } from '../calls.ts'
-import type { BlockWorld, World } from '../world.ts'
-import type { CallStep, ProgramTransaction, Step } from './programs.ts'
 
 export interface Comparison {
   readonly step: CallStep

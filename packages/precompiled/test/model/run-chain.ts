@@ -1,8 +1,16 @@
+import {
+  firstBlock,
+  type ProgramBlock,
+  randomBlock,
+} from '@bcos-ts/fixtures/precompiled/model/programs'
+import {
+  type Committed,
+  type CommittedRow,
+  fieldsOf,
+} from '@bcos-ts/fixtures/precompiled/model/rows'
 /** A random chain of table programs, on the model and on the shipping contracts. */
-import { World } from '../world.ts'
+import { World } from '@bcos-ts/fixtures/precompiled/world'
 import { executeTransaction, rowBytesOf } from './execute.ts'
-import { firstBlock, type ProgramBlock, randomBlock } from './programs.ts'
-import { type Committed, type CommittedRow, fieldsOf } from './rows.ts'
 
 /** Rows get ids above this one. */
 const FIRST_ID = 100_001

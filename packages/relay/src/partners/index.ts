@@ -6,7 +6,13 @@
 export { findProblemsAndPauses } from '../channel-problems.ts'
 export { surplusOf } from '../reconcile.ts'
 export { copyRelaySettings, managedRelayFiles, openManagedRelays } from './managed-settings.ts'
-export { decodeInvitation, digestOf, type PartnerInvitation, reachableUrl } from './invitation.ts'
+export {
+  decodeInvitation,
+  digestOf,
+  encodeInvitation,
+  type PartnerInvitation,
+  reachableUrl,
+} from './invitation.ts'
 export { requireWorking } from './health.ts'
 export { acceptInvitation, connectEnds, endLink, prepareEnd } from './link.ts'
 export type { Member } from './member.ts'

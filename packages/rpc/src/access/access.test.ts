@@ -12,12 +12,12 @@ import {
   utf8,
 } from '@bcos-ts/common/internal'
 import { standardSuite } from '@bcos-ts/crypto'
+import { TestService } from '@bcos-ts/fixtures/rpc/service'
 import { ChannelType, encodeChannelFrame, withTopic } from '@bcos-ts/protocol/internal/channel'
 import { sendJson, serveHttp } from '@bcos-ts/secure-link/internal/http'
 import { exportJWK, generateKeyPair, SignJWT, UnsecuredJWT } from 'jose'
 import { describe, expect, it, onTestFinished } from 'vitest'
 import { WebSocket } from 'ws'
-import { TestService } from '../../test/service.ts'
 import { ChannelServer } from '../channel/index.ts'
 import { HttpServer, type HttpServerInit } from '../http.ts'
 import { JsonRpc } from '../json-rpc.ts'

@@ -2,6 +2,8 @@ import { connect as connectTcp } from 'node:net'
 import { connect, type ConnectionOptions, type TLSSocket } from 'node:tls'
 import { concatBytes, silentLogger, systemClock, systemRandom, systemTimers } from '@bcos-ts/common'
 import { ManualClock, until } from '@bcos-ts/common/internal/testing'
+import { TestService } from '@bcos-ts/fixtures/rpc/service'
+import { readVectors } from '@bcos-ts/fixtures/rpc/vectors'
 import {
   ChannelFrameDecoder,
   ChannelType,
@@ -10,8 +12,6 @@ import {
 } from '@bcos-ts/protocol/internal/channel'
 import { afterEach, describe, expect, it } from 'vitest'
 import { rpcOf } from '../../test/rpc.ts'
-import { TestService } from '../../test/service.ts'
-import { readVectors } from '../../test/vectors.ts'
 import { ChannelServer } from './server.ts'
 import { TlsListener, type TlsListenerInit } from './tls.ts'
 

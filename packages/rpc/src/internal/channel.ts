@@ -4,6 +4,6 @@
  */
 export * from '../channel/index.ts'
 export { sdkKeyOf, sdkKeyOfModulus } from '../channel/certificate.ts'
-export type { EventLimits } from '../events/event-push.ts'
+export { type EventLimits, EventPush } from '../events/event-push.ts'
 export type { ClientListener } from '../channel/server.ts'
 export type { ClientConnection, ClientHandler } from '../channel/session.ts'

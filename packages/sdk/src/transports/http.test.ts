@@ -1,7 +1,7 @@
 import { Buffer } from 'node:buffer'
 import { inspect } from 'node:util'
+import { startStalledNode } from '@bcos-ts/fixtures/sdk/stalled-node'
 import { describe, expect, it } from 'vitest'
-import { startStalledNode } from '../../test/stalled-node.ts'
 import { mayBeAccepted } from '../client/refusal.ts'
 import { webSocketTransport } from '../websocket.ts'
 import { httpTransport, localTransport } from './http.ts'

@@ -4,7 +4,6 @@ import { buffer, text } from 'node:stream/consumers'
 import { fromHex } from '@bcos-ts/common'
 import { basicConstraints, certificatesToPem, ecSigner } from '@bcos-ts/crypto/internal/certificate'
 import { generateNodeKey, privateKeyToPem } from '@bcos-ts/crypto/key-file'
-import { afterEach, describe, expect, it } from 'vitest'
 import {
   certify,
   SIGNING_EXTENSIONS,
@@ -12,7 +11,8 @@ import {
   testAuthority,
   testMember,
   type TestMember,
-} from '../../test/tlcp-certificates.ts'
+} from '@bcos-ts/fixtures/secure-link/tlcp-certificates'
+import { afterEach, describe, expect, it } from 'vitest'
 import type { TlcpCredentials } from '../national/credentials.ts'
 import type { SuiteName } from '../national/profile.ts'
 import {

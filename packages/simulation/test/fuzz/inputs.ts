@@ -1,18 +1,23 @@
-/**
- * Inputs of chance: good ones of the recordings with changes, and plain noise.
- * @module
- */
 import { Buffer } from 'node:buffer'
 import { readdirSync, readFileSync } from 'node:fs'
 import { concatBytes, fromHex, fromUtf8, isBcosError, isHex, utf8 } from '@bcos-ts/common/internal'
 import { encodeLockProof, type LockProof } from '@bcos-ts/consensus/internal'
 import { standardSuite } from '@bcos-ts/crypto'
+/**
+ * Inputs of chance: good ones of the recordings with changes, and plain noise.
+ * @module
+ */
+import { fileOf } from '@bcos-ts/fixtures/packages'
 import { decodeBlock, encodeReceipt } from '@bcos-ts/protocol'
 import { Prng } from '@bcos-ts/testing/simulator'
 import type { Parser } from './parsers.ts'
 
-const PACKAGES = new URL('../../../', import.meta.url)
-const RECORDED = ['crypto', 'protocol', 'network', 'consensus', 'ledger', 'rpc']
+const RECORDED = [
+  ...['crypto', 'protocol', 'network', 'consensus', 'ledger'].map((name) =>
+    fileOf(name, 'vectors/'),
+  ),
+  ...['crypto', 'protocol', 'rpc'].map((name) => fileOf('fixtures', `${name}/vectors/`)),
+]
 const INPUT_BYTES_MAX = 65_536
 
 type Inputs = readonly [Uint8Array, ...Uint8Array[]]
@@ -54,8 +59,7 @@ export function readCorpus(): Corpus {
       for (const one of Object.values(value)) collect(one)
     }
   }
-  for (const name of RECORDED) {
-    const folder = new URL(`${name}/vectors/`, PACKAGES)
+  for (const folder of RECORDED) {
     for (const file of readdirSync(folder).filter((one) => one.endsWith('.json'))) {
       collect(JSON.parse(readFileSync(new URL(file, folder), 'utf8')))
     }

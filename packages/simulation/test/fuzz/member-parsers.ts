@@ -4,13 +4,14 @@
  */
 import { Buffer } from 'node:buffer'
 import { readFileSync } from 'node:fs'
+import { decodeInvitation, encodeInvitation } from '@bcos-ts/alliance'
 import { concatBytes, fromHex, fromUtf8, utf8 } from '@bcos-ts/common/internal'
 import { guomiSuite, sha256, standardSuite } from '@bcos-ts/crypto'
-import { decodeInvitation, encodeInvitation } from '../../../alliance/src/invitation.ts'
-import { parseRecoveryFile, recoveryText } from '../../../recovery/src/recovery-file.ts'
-import { typedUnits } from '../../../service/src/chain/typed-amount.ts'
-import { readList } from '../../../service/src/lists/reading/file.ts'
-import { unseal } from '../../../shell/src/sealed/algorithms.ts'
+import { fileOf } from '@bcos-ts/fixtures/packages'
+import { parseRecoveryFile, recoveryText } from '@bcos-ts/recovery/internal'
+import { typedUnits } from '@bcos-ts/service/internal'
+import { readList } from '@bcos-ts/service/internal/agent'
+import { unseal } from '@bcos-ts/shell/internal/sealed'
 import type { Parser } from './parsers.ts'
 
 const CNY = { name: 'cny', decimals: 2, isHidden: true }
@@ -24,7 +25,7 @@ const LISTS = [
 ]
 
 const RECOVERY_FILES = ['standard', 'guomi'].map((suite) =>
-  readFileSync(new URL(`../../../recovery/test/fixtures/${suite}.recovery`, import.meta.url)),
+  readFileSync(fileOf('recovery', `test/fixtures/${suite}.recovery`)),
 )
 
 const INVITATIONS = [standardSuite, guomiSuite].flatMap((suite) =>

@@ -1,28 +1,32 @@
+import { applyEntry, type Content, REVISION } from '@bcos-ts/alliance/internal'
 /**
  * What other members send outside of consensus: statements, evidence, snapshots, topics and tunnels.
  * @module
  */
 import { concatBytes, fromHex, fromUtf8, to0x, utf8 } from '@bcos-ts/common/internal'
-import { decodeHeader, decodeList, hashHeader } from '@bcos-ts/protocol'
-import { decodeMandate, decodeNodeList } from '@bcos-ts/protocol/internal/groups'
-import { applyEntry } from '../../../alliance/src/log/apply.ts'
-import type { Content } from '../../../alliance/src/log/content.ts'
-import { REVISION } from '../../../alliance/src/log/notes.ts'
-import { TestLog, TestOrganisation } from '../../../alliance/test/organisations.ts'
-import { standardSuite as suite } from '../../../crypto/test/fast-suites.ts'
-import { encodeHeaderPiece, HeaderChain } from '../../../ledger/src/sync/snapshot/header-chain.ts'
-import { decodePieceList, encodePieceList } from '../../../ledger/src/sync/snapshot/piece-list.ts'
+import { TestLog, TestOrganisation } from '@bcos-ts/fixtures/alliance/organisations'
+import { standardSuite as suite } from '@bcos-ts/fixtures/crypto/fast-suites'
+import older from '@bcos-ts/fixtures/sdk/vectors/older-evidence.json' with { type: 'json' }
 import {
+  decodePieceList,
+  encodeHeaderPiece,
+  encodePieceList,
+  HeaderChain,
+} from '@bcos-ts/ledger/internal'
+import {
+  decodeNeighbours,
+  decodeSegment,
   encodeTopicList,
   NO_TOPICS,
   openChallenges,
+  snappyCompress,
+  snappyUncompress,
   withTopicList,
-} from '../../../network/src/peer-topics.ts'
-import { snappyCompress, snappyUncompress } from '../../../network/src/snappy.ts'
-import { decodeNeighbours, decodeSegment } from '../../../network/src/tunnel/messages.ts'
-import { decodeInvitation, encodeInvitation } from '../../../relay/src/partners/invitation.ts'
-import { inspectEvidence } from '../../../sdk/src/evidence/verify.ts'
-import older from '../../../sdk/vectors/older-evidence.json' with { type: 'json' }
+} from '@bcos-ts/network/internal'
+import { decodeHeader, decodeList, hashHeader } from '@bcos-ts/protocol'
+import { decodeMandate, decodeNodeList } from '@bcos-ts/protocol/internal/groups'
+import { decodeInvitation, encodeInvitation } from '@bcos-ts/relay/internal/partners'
+import { inspectEvidence } from '@bcos-ts/sdk/internal'
 import type { Parser } from './parsers.ts'
 
 const [a, b] = [new TestOrganisation('bank-a'), new TestOrganisation('bank-b')]

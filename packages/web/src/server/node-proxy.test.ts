@@ -1,5 +1,5 @@
+import { startStalledNode } from '@bcos-ts/fixtures/sdk/stalled-node'
 import { expect, it } from 'vitest'
-import { startStalledNode } from '../../../sdk/test/stalled-node.ts'
 import { NodeProxy } from './node-proxy.ts'
 
 it('gives up on a node that stops in the middle of its answer', async () => {

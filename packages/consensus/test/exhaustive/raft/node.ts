@@ -1,3 +1,4 @@
+import { proposalNamed } from '@bcos-ts/fixtures/consensus/scenario'
 /**
  * One Raft node with its disk: does with the events and effects of the step what the driver does.
  *
@@ -17,7 +18,6 @@ import type {
   RaftState,
 } from '../../../src/raft/state.ts'
 import type { raftStep, startRaft } from '../../../src/raft/step.ts'
-import { proposalNamed } from '../../scenario.ts'
 import { Violation } from '../sealer.ts'
 
 export interface RaftRules {

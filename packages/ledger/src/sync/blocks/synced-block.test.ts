@@ -1,5 +1,12 @@
 import { fromHex, isBcosError, toHex } from '@bcos-ts/common'
 import {
+  mine,
+  openTestChain,
+  suite,
+  testNodes,
+  transaction,
+} from '@bcos-ts/fixtures/ledger/chain-kit'
+import {
   type Block,
   encodeBlock,
   encodeBytes,
@@ -10,7 +17,6 @@ import {
 } from '@bcos-ts/protocol/internal'
 import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { mine, openTestChain, suite, testNodes, transaction } from '../../../test/chain-kit.ts'
 import { readVectors } from '../../../test/vectors.ts'
 import { decodeSyncPacket } from '../packet.ts'
 import { pointOfBlock, readSyncedBlock } from './synced-block.ts'

@@ -1,8 +1,8 @@
 import { toHex } from '@bcos-ts/common'
+import { suite } from '@bcos-ts/fixtures/ledger/chain-kit'
 import { decodeList, encodeList, ZERO_HASH } from '@bcos-ts/protocol/internal'
 import type { HashedRows } from '@bcos-ts/protocol/internal/ports'
 import { describe, expect, it } from 'vitest'
-import { suite } from '../../../test/chain-kit.ts'
 import { decodeListedRow, encodeListedRow, listRows, stateRootOf, tablesOf } from './row-list.ts'
 
 const row = { fields: [['key', 'a'] as const, ['value', '1'] as const], isRemoved: false }

@@ -1,7 +1,7 @@
+import { suite } from '@bcos-ts/fixtures/ledger/chain-kit'
 import { TransactionBatch } from '@bcos-ts/protocol/internal/codecs'
 import * as fc from 'fast-check'
 import { expect, it } from 'vitest'
-import { suite } from '../../../test/chain-kit.ts'
 import { World } from '../../../test/world.ts'
 import { type Piece, TransactionInbox } from './inbox.ts'
 

@@ -1,6 +1,4 @@
 import { toHex } from '@bcos-ts/common'
-import { encodeHeader } from '@bcos-ts/protocol/internal'
-import { beforeAll, describe, expect, it } from 'vitest'
 import {
   membershipChange,
   mine,
@@ -8,7 +6,9 @@ import {
   suite,
   type TestChain,
   testNodes,
-} from '../../../test/chain-kit.ts'
+} from '@bcos-ts/fixtures/ledger/chain-kit'
+import { encodeHeader } from '@bcos-ts/protocol/internal'
+import { beforeAll, describe, expect, it } from 'vitest'
 import { encodeHeaderPiece, HeaderChain, headerPieces, PIECE_HEADERS } from './header-chain.ts'
 
 const BLOCKS = 12
