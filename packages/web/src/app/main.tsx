@@ -7,14 +7,14 @@ import { App } from './shell/app.tsx'
 
 const TOKEN = /^#login=([0-9a-f]+)$/
 
-/** The token of the link. It leaves the address bar, so that it is not copied by mistake. */
+/** Takes the login token from the link. The token leaves the address bar, so that it is not copied by mistake. */
 function takeToken(): string | undefined {
   const [, token] = TOKEN.exec(location.hash) ?? []
   if (token !== undefined) history.replaceState(null, '', '#/')
   return token
 }
 
-// A new link in an open tab changes only this part of the address.
+// A new login link in an open tab changes only the fragment of the URL, so the page must reload itself.
 addEventListener('hashchange', () => {
   if (TOKEN.test(location.hash)) location.reload()
 })

@@ -31,7 +31,7 @@ const DETAILS_MAX = 12
 const TEXT_MAX = 300
 
 export interface Action {
-  /** Empty for the link of the command; `null` when nobody has logged in. */
+  /** The name of the user. Empty after a login with the link that the command prints; `null` when nobody has logged in. */
   readonly user: string | null
   readonly role: string | null
   /** IP address of the browser, or of the web server in front of the console. */
@@ -48,9 +48,9 @@ interface LoggedAction extends Partial<Omit<Action, 'details'>> {
 }
 
 export interface ActionPage {
-  /** Newest first. A line that cannot be read has the action `damaged`. */
+  /** The actions of the page, newest first. A line that cannot be read has the action `damaged`. */
   readonly actions: readonly LoggedAction[]
-  /** Where the older ones end; `null` when there are none. */
+  /** The position at which the older actions end; `null` when there are none. */
   readonly next: number | null
   /** Whether the log survives a restart. */
   readonly isStored: boolean
@@ -68,13 +68,13 @@ export class ActionLog {
   readonly #writes = new SerialQueue()
   #batch: Batch | undefined
 
-  /** Without a file, the newest actions are kept in memory. */
+  /** Without a file, the log keeps the newest actions in memory. */
   constructor(file: string | undefined, clock: Clock) {
     this.#file = file
     this.#clock = clock
   }
 
-  /** Resolves when the actions are on the disk. Throws `CLI_FILE_UNWRITABLE`. */
+  /** Appends actions to the log, and resolves when they are on the disk. Throws `CLI_FILE_UNWRITABLE`. */
   add(actions: readonly Action[]): Promise<void> {
     const time = new Date(this.#clock.nowMs()).toISOString()
     const lines = actions.map(
@@ -122,14 +122,14 @@ export class ActionLog {
     const cipher = await unlockFor(this.#file)
     const text = cipher ? plain.replaceAll(/[^\n]+/g, (line) => sealLine(cipher, line)) : plain
     try {
-      // Opened each time, so that an operator can move the file away.
+      // The log file is opened for each write, so that an operator can move it away.
       const descriptor = openSync(this.#file, 'a+', OWNER_ONLY)
       try {
         // Only the wait for the disk is asynchronous, because on a busy server each such step takes a long turn of the event loop.
         const { size } = fstatSync(descriptor)
         const last = Buffer.of(LINE_FEED)
         if (size > 0) readSync(descriptor, last, 0, 1, size - 1)
-        // A crash can leave half a line.
+        // A crash can leave half a line, which a line break then separates from the new ones.
         appendFileSync(descriptor, last[0] === LINE_FEED ? text : `\n${text}`)
         await promisify(fdatasync)(descriptor)
         if (size === 0) await syncFolderAsync(dirname(this.#file))
@@ -164,7 +164,7 @@ export class ActionLog {
 const isAction = (line: unknown): line is LoggedAction =>
   typeof recordOf(line)['action'] === 'string'
 
-/** Empty for a damaged line. */
+/** A line of the log, decrypted if necessary; empty for a damaged line. */
 function openedLine(file: string, line: string): string {
   try {
     return fromUtf8(openSecret(file, utf8(line)))
@@ -179,7 +179,7 @@ function rangeOf(before: number, size: number): [start: number, end: number] {
   return [Math.max(0, end - PAGE_BYTES), end]
 }
 
-/** Users choose some of the details, so their size is limited. */
+/** The details of an action, limited in number and length, because users choose some of them. */
 function shortened(details: Action['details']): Readonly<Record<string, string>> {
   const given = Object.entries(details).filter(([, value]) => value !== undefined)
   return Object.fromEntries(

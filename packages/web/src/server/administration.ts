@@ -27,10 +27,10 @@ export function administrationRoutes(
   ]
 }
 
-/** The link of the command stands for the owner of the files. */
+/** Who sets a secret: a user, or the owner of the files, for whom the login link of the command stands. */
 const sourceOf = ({ user }: Caller): SecretSource => (user?.name === '' ? 'owner' : 'user')
 
-/** `change` is `add`, `renew` or `remove`. The first two answer with the token. */
+/** The route that changes an API token. `change` is `add`, `renew` or `remove`. The first two answer with the token. */
 function changeToken(tokens: Tokens | undefined): Route {
   return inputRoute(async (input, caller) => {
     if (tokens === undefined) throw new UsageError('tokens', 'start the console with --data')
@@ -47,7 +47,7 @@ function changeToken(tokens: Tokens | undefined): Route {
   })
 }
 
-/** `change` is `add`, `role`, `password` or `remove`. */
+/** The route that changes a user. `change` is `add`, `role`, `password` or `remove`. */
 function changeUser(passwords: PasswordFile | undefined): Route {
   return inputRoute(
     async (input, caller) => {

@@ -7,7 +7,7 @@ import type { DeclaredRoute, Route } from './caller.ts'
 import { sendJson } from './exchange.ts'
 
 const MINUTE_MS = 60_000
-/** As for the doctor, a backup is too old after two periods and this time for its upload. */
+/** The time that a backup gets for its upload. As for the doctor, a backup is too old after two periods and this time. */
 const UPLOAD_MS = 3_600_000
 
 /** Where the backups of an organisation go, and how the last ones went. */
@@ -35,11 +35,11 @@ export interface BackupsAnswer extends BackupState {
   readonly isOverdue: boolean
 }
 
-/** The address of a bucket can have a password before its host, and a signature in its query. */
+/** Removes the secrets from the URLs in a text. The address of a bucket can have a password before its host, and a signature in its query. */
 export const withoutSecrets = (text: string): string =>
   text.replaceAll(/(?<=:\/\/)\S*@/g, '').replaceAll(/(:\/\/[^\s?]*)\?\S*/g, '$1')
 
-/** A backup can take longer than a request may, so the answer does not wait for it. */
+/** The routes that show the state of the backups and start one. A backup can take longer than a request may, so the answer does not wait for it. */
 export function backupRoutes(
   backups: MemberBackups | undefined,
   clock: Clock,

@@ -28,7 +28,7 @@ function versionOf(file: string): string | undefined {
     const { ino, size, ctimeMs } = statSync(file)
     return `${ino} ${size} ${ctimeMs}`
   } catch {
-    // The reader reports the cause.
+    // The function that reads the file reports why it cannot be accessed.
     return undefined
   }
 }

@@ -8,9 +8,9 @@ type Details = Action['details']
 
 /** Who has sent a request: what they may do, and the log of what they did. */
 export class Caller {
-  /** `undefined` without a login. */
+  /** The user who has sent the request; `undefined` without a login. */
   readonly user: WebUser | undefined
-  /** Behind a trusted web server, the address that it reports. */
+  /** The caller's IP address. Behind a trusted web server, it is the address that this server reports. */
   readonly address: string
   readonly #exchange: Exchange
   readonly #log: ActionLog
@@ -22,7 +22,7 @@ export class Caller {
     this.#log = log
   }
 
-  /** The same request, of a user who has just logged in. */
+  /** The caller of the same request, as a user who has just logged in. */
   as(user: WebUser): Caller {
     return new Caller(this.#exchange, user, this.#log, this.address)
   }

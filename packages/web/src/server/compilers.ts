@@ -14,7 +14,7 @@ import { membersOf } from './input.ts'
 
 const PATH = /^\/solidity\/(\d+\.\d+\.\d+)\.js$/
 
-/** Sends a compiler, which runs in the browser. */
+/** Sends the file of a Solidity compiler to the browser, which runs it. */
 export async function serveCompiler(exchange: Exchange): Promise<void> {
   const [, version] = PATH.exec(exchange.url.pathname) ?? []
   const compiler = COMPILERS.find((one) => one.version === version)
@@ -70,7 +70,7 @@ export class ServerCompiler {
   }
 }
 
-/** `undefined` for anything else than sources with the name of the main one. */
+/** The compile request in a body; `undefined` unless the body has sources and the name of the main one. */
 function requestOf(body: string | undefined): CompileRequest | undefined {
   const { main, sources, suite, hasEthereum } = membersOf(body)
   if (typeof main !== 'string' || typeof sources !== 'object' || sources === null) return undefined

@@ -8,11 +8,11 @@ interface CookieOptions {
   readonly sameSite?: 'strict' | 'lax'
   /** The lifetime of the cookie. By default it ends with the browser. */
   readonly seconds?: number
-  /** By default, whether the page that asks has HTTPS. */
+  /** Whether the cookie is `Secure`. By default it is if the page that asks has HTTPS. */
   readonly isSecure?: boolean
 }
 
-/** Cookies do not belong to a port, so two consoles of a machine need two names. */
+/** The name of a cookie, which contains the console's port. Cookies do not belong to a port, so two consoles of a machine need two names. */
 function nameOf({ request }: Exchange, kind: Kind): string {
   return `bcos-ts-${kind}-${request.socket.localPort ?? 0}`
 }
@@ -39,7 +39,7 @@ export function setCookie(
   exchange.response.appendHeader('Set-Cookie', cookie)
 }
 
-/** Empty without one. */
+/** The value of a cookie of the request; empty if the request has none. */
 export function readCookie(exchange: Exchange, kind: Kind): string {
   return parseCookie(exchange.request.headers.cookie ?? '')[nameOf(exchange, kind)] ?? ''
 }

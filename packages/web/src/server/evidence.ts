@@ -4,7 +4,7 @@ import { type Client, createEvidence } from '@bcos-ts/sdk'
 import { inputRoute, type Route } from './caller.ts'
 import type { NodeProxy } from './node-proxy.ts'
 
-/** Evidence is final with a later block, which a busy group makes in this time. */
+/** How long to wait for the block after a transaction. Evidence is final only with a later block, which a busy group makes in this time. */
 const SUCCESSOR_WAIT_MS = 2000
 
 /** Makes evidence for `{ group, hash, abi }`. The ABI is that of the called contract as JSON text, or empty. */

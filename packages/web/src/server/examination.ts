@@ -5,7 +5,7 @@
 import { withoutSecrets } from './backups.ts'
 import type { Problem } from './problem.ts'
 
-/** `isUnattended`: no user has asked, so the examination must not disturb a node that is about to start. */
+/** Examines the node. `isUnattended`: no user has asked, so the examination must not disturb a node that is about to start. */
 export type Examine = (options?: { readonly isUnattended: boolean }) => Promise<readonly Problem[]>
 
 /**
@@ -20,7 +20,7 @@ export function sharedExamination(
   const run = async (): Promise<readonly Problem[]> => {
     const isUnattended = next?.isUnattended === true
     next = undefined
-    // Every viewer reads them, and those about backups name a bucket.
+    // Secrets are removed from the findings: every viewer reads them, and those about backups name a bucket.
     return JSON.parse(JSON.stringify(await examine({ isUnattended }), hideSecrets))
   }
   return (isUnattended) => {
@@ -31,7 +31,7 @@ export function sharedExamination(
   }
 }
 
-/** For the alerts, which look by themselves. */
+/** Marks each examination as unattended. The alerts use it, because they examine the node without a user. */
 export function unattended(examine: Examine | undefined): Examine | undefined {
   return examine && (() => examine({ isUnattended: true }))
 }

@@ -5,9 +5,9 @@ import type { Exchange } from '@bcos-ts/secure-link/internal/http'
 
 export { type Exchange, readBody, sendJson } from '@bcos-ts/secure-link/internal/http'
 
-/** Shorter answers do not get smaller. */
+/** The size in bytes from which an answer is compressed. Shorter answers do not get smaller. */
 const COMPRESSED_FROM = 1024
-/** Fast rather than small: most users are near. */
+/** The gzip level: fast rather than small, because most users are near. */
 const LEVEL = 1
 
 /** Sends a stream, compressed if the browser supports it. A broken connection is not an error. */
@@ -30,7 +30,7 @@ export async function sendStream(
     if (isCompressed) await pipeline(source, createGzip({ level: LEVEL }), response)
     else await pipeline(source, response)
   } catch {
-    // The browser notices the missing end.
+    // After a failure the connection is closed, and the browser notices that the end of the answer is missing.
     response.destroy()
   }
 }

@@ -4,9 +4,9 @@ import type { NodeProxy } from './node-proxy.ts'
 const PERIOD_MS = 5000
 /** After this time without a sample, the values are unknown. */
 const GAP_SECONDS = 15
-/** Samples of six hours. */
+/** The most samples that are kept: those of six hours. */
 const SAMPLES_MAX = 4320
-/** A chart has no more pixels. */
+/** The most samples in an answer. A chart has no more pixels. */
 const ANSWERED_MAX = 1000
 const GROUPS_MAX = 100
 
@@ -23,7 +23,7 @@ const COLUMNS = [
 ] as const
 
 type Column = (typeof COLUMNS)[number]
-/** A node may lack some of the values. */
+/** The values of a group at one time. A node may lack some of them. */
 type Sample = Partial<Record<Column, number>>
 
 const OF_GROUP: Readonly<Record<string, Column>> = {
@@ -86,7 +86,7 @@ export class History {
     }
   }
 
-  /** For nodes without metrics. */
+  /** Takes a sample of each group through JSON-RPC, for nodes without metrics. */
   async #askAll(): Promise<ReadonlyMap<number, Sample>> {
     const groups = await this.#node.ask('getGroupList', [])
     const ids = Array.isArray(groups) ? groups.map(Number) : []
@@ -110,7 +110,7 @@ function gapAfter(kept: readonly Sample[], now: number): readonly Sample[] {
 
 function downsampled(all: readonly Sample[]): readonly Sample[] {
   const step = Math.ceil(all.length / ANSWERED_MAX)
-  // Counted from the newest, so that it is always included.
+  // The steps are counted from the newest sample, so that it is always included.
   return all.filter((_, index) => (all.length - 1 - index) % step === 0)
 }
 

@@ -18,7 +18,7 @@ export class Input {
     return Object.fromEntries(Object.entries(this.#members).filter(([name]) => !SECRET.test(name)))
   }
 
-  /** The same members, for the checks of the agent's methods. */
+  /** The members of the object as `Fields`, for the checks of the agent's methods. */
   fields(): Fields {
     return new Fields(this.#members)
   }
@@ -35,7 +35,7 @@ export class Input {
     return this.#get(name, isText)
   }
 
-  /** Those of these texts that the request has. */
+  /** The text members with these names, as far as the request has them. */
   givenTexts<TName extends string>(...names: readonly TName[]): Partial<Record<TName, string>> {
     const given: Partial<Record<TName, string>> = {}
     for (const name of names) if (this.has(name)) given[name] = this.text(name)

@@ -70,7 +70,7 @@ export class Login {
     return this.#current(this.#sessions.userOf(readCookie(exchange, 'web')))
   }
 
-  /** Answers with a cookie, or with the reason: `wrong`, `busy` or `limit`. */
+  /** Handles a login. Answers with a cookie, or with the reason: `wrong`, `busy` or `limit`. */
   async open(exchange: Exchange, nobody: Caller): Promise<void> {
     const address = shareOf(nobody.address)
     if (!this.#limit.mayTry(address)) return sendJson(exchange, 429, { reason: 'limit' })
@@ -80,7 +80,7 @@ export class Login {
     const user = typeof result === 'string' ? undefined : await this.#current(result)
     if (typeof result === 'string' || user === undefined) {
       this.#limit.noteFailure(address)
-      // An unknown name may be a password in the wrong field.
+      // An unknown name is not logged, because it may be a password in the wrong field.
       await nobody.note('loginFailed', result === 'wrong' ? { name: credentials.name } : {})
       return sendJson(exchange, 401, { reason: 'wrong' })
     }
@@ -147,7 +147,7 @@ export class Login {
 
 type Credentials = Readonly<Record<'token' | 'name' | 'password', string>>
 
-/** Anything else than text becomes empty text. */
+/** The token, name and password in the body of a login. Anything else than text becomes empty text. */
 function credentialsOf(body: string | undefined): Credentials {
   const members = membersOf(body)
   const text = (name: string): string => {

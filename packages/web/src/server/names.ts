@@ -21,7 +21,7 @@ const NAMES_MAX = 20_000
 /** An address, the id of a node, or the number of a group. */
 const SUBJECT = /^(?:0x[0-9a-f]{40}|[0-9a-f]{128}|[1-9]\d{0,4})$/
 
-/** `problem`: why the names of the alliance are missing or old. */
+/** The names that the pages show. `problem` says why the names of the alliance are missing or old. */
 export type Names = AllianceDirectory & { readonly problem?: string }
 
 interface OwnName {
@@ -98,7 +98,7 @@ async function readNames(file: string | undefined): Promise<ReadonlyMap<string, 
   )
 }
 
-/** The own names come last, so that those of the alliance count. */
+/** Adds the names that administrators have typed to those of the alliance. The typed names come last, so that those of the alliance count. */
 function merged(agreed: AllianceDirectory, own: ReadonlyMap<string, OwnName>): AllianceDirectory {
   const groups = [...agreed.groups]
   const added = new Map<

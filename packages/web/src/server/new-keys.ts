@@ -19,7 +19,7 @@ export interface KeyBackups {
   readonly keepText: (name: string, text: string) => Promise<void>
 }
 
-/** A browser sends a key only after the first route has said that it will be backed up. */
+/** The routes that ask whether new keys are backed up, and that back one up. A browser sends a key only after the first route has said yes. */
 export function keyRoutes(backups: KeyBackups | undefined): readonly DeclaredRoute[] {
   const ask = jsonRoute((_, { user }) => ({
     isKept: backups?.hasBackups() === true && user !== undefined && mayDo(user.role, KEEPING_ROLE),

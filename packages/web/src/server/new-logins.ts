@@ -19,7 +19,7 @@ import { Tokens } from './tokens.ts'
 
 const TOKEN = 'token:'
 
-/** The secrets go into one file, from which the owner of the folder hands them out. No backup has that file. */
+/** Gives logins new passwords and API tokens. These go into one file, from which the owner of the folder hands them out. No backup has that file. */
 export class NewLogins {
   readonly file: string
   readonly #folder: string
@@ -29,14 +29,14 @@ export class NewLogins {
     this.file = memberPath(folder, 'newLogins')
   }
 
-  /** Takes the text of a file of users, and resolves with its new text. */
+  /** Gives all users new passwords. Takes the text of a file of users, and resolves with its new text. */
   async renewUsers(text: string): Promise<string> {
     const renewed = await withNewPasswords(text, this.#read(), systemRandom)
     this.#write(renewed.passwords)
     return renewed.text
   }
 
-  /** Takes the text of a token's file. A name that has a token of that role already keeps it. */
+  /** Makes a new API token from the text of a token's file. A name that has a token of that role already keeps it. */
   async renewToken(text: string): Promise<void> {
     const { name, role } = recordOf(JSON.parse(text))
     const tokens = new Tokens(memberPath(this.#folder, 'webConsole'), systemRandom)
@@ -52,7 +52,7 @@ export class NewLogins {
    */
   async renewUnlessTrusted(login: Actor, isListed: boolean): Promise<Actor> {
     const { name, isPerson, origin = '' } = login
-    // The company's provider has the secrets of its people.
+    // A company login is left as it is, because the company's provider has the secrets of its people.
     if (isPerson && name.includes(':')) return login
     const place = resolve(this.#folder, origin)
     const source: SecretSource | undefined = isPerson
@@ -66,7 +66,7 @@ export class NewLogins {
     throw new UsageError(name, 'somebody has changed this login just now; repeat the command')
   }
 
-  /** Resolves with the credential, unless another secret has replaced the new one at once. */
+  /** Gives a user a random password. Resolves with the credential, unless another secret has replaced the new one at once. */
   async #newPassword(file: string, name: string): Promise<string | undefined> {
     const password = randomPassword(systemRandom)
     const users = new PasswordFile(file, systemRandom)

@@ -22,7 +22,7 @@ export class NodeProxy {
   readonly #access: Omit<NodeAddress, 'url'>
   readonly #followed: FollowedNode | undefined
 
-  /** The address can change from '' to that of a new node. `followed` answers for the index, if the node cannot. */
+  /** `findUrl` gives the node's address, which can change from '' to that of a new node. `followed` answers for the index, if the node cannot. */
   constructor(
     findUrl: () => string,
     followed?: FollowedNode,
@@ -33,7 +33,7 @@ export class NodeProxy {
     this.#findUrl = findUrl
   }
 
-  /** Without secrets, because browsers and alerts get it. */
+  /** The node's URL without secrets, because browsers and alerts get it. */
   get url(): string {
     return shownUrl(this.#findUrl())
   }
@@ -88,7 +88,7 @@ export class NodeProxy {
       const { result } = recordOf(await answer.json())
       return answer.ok ? result : undefined
     } catch {
-      // A node that is stopped, or another server.
+      // The request fails if the node is stopped, or if another kind of server has the address.
       return undefined
     }
   }
@@ -101,7 +101,7 @@ export class NodeProxy {
       if (answer.ok) return await answer.text()
       await answer.body?.cancel()
     } catch {
-      // The same as for requests.
+      // A node that is stopped, or another kind of server, offers no metrics.
     }
     return undefined
   }
@@ -126,7 +126,7 @@ export class NodeProxy {
   }
 }
 
-/** `fetch` hides the reason in the cause. */
+/** Why a request has failed. `fetch` hides the reason in the `cause` of its error. */
 function reasonOf(error: unknown): string {
   return messageOf(error instanceof Error && error.cause !== undefined ? error.cause : error)
 }

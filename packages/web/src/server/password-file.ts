@@ -36,9 +36,9 @@ const RANDOM_PASSWORD_BYTES = 10
 const PASSWORD_MIN = 8
 const PASSWORD_MAX = 1024
 const NAME = /^[\p{L}\p{N}][\p{L}\p{N}._@-]{0,63}$/u
-/** A salt begins with its source. A stored salt can lack it. */
+/** The start of a salt for each source of a password. A stored salt can lack such a start. */
 const SALT_STARTS: Readonly<Record<SecretSource, string>> = { owner: '6f776e72', user: '75736572' }
-/** Password checks at the same time. Each needs 32 MB. */
+/** The most password checks that run at the same time. Each needs 32 MB. */
 const CHECKS_MAX = 4
 
 interface Entry extends WebUser {
@@ -76,7 +76,7 @@ export function setWebPassword(
   return setUser(file, { ...user, by: undefined, source: 'owner' }, random)
 }
 
-/** Throws `CLI_USAGE`. */
+/** Returns a password whose length is allowed. Throws `CLI_USAGE` for any other. */
 export function checkedPassword(text: string): string {
   if (text.length >= PASSWORD_MIN && text.length <= PASSWORD_MAX) return text
   throw new UsageError('password', `it needs ${PASSWORD_MIN} to ${PASSWORD_MAX} characters`)
@@ -111,8 +111,8 @@ async function setUser(file: string, change: UserChange, random: RandomSource): 
 }
 
 /**
- * A login that `isEdited` keeps its salt, so it can later return to an earlier line. From then on the file has a revision, by which
- * the service tells such a change from an old copy.
+ * Writes the file of users. A login that `isEdited` keeps its salt, so it can later return to an earlier line. From then on the file has a
+ * revision, by which the service tells such a change from an old copy.
  */
 function writeEntries(
   file: string,
@@ -126,8 +126,8 @@ function writeEntries(
 }
 
 /**
- * Approval rules know a person by the salt. It stays when the person changes the password, and when a command repeats it.
- * A password that another user has set has a salt that no rule accepts, until its person chooses a different one.
+ * The salt and hash for a password. Approval rules know a person by the salt, so it stays when the person changes the password, and when a
+ * command repeats it. A password that another user has set has a salt that no rule accepts, until its person chooses a different one.
  */
 async function secretOf(
   password: string,
@@ -148,7 +148,7 @@ async function secretOf(
   return { cost: COST, salt, hash: toHex(await hashOf(password, salt, COST)) }
 }
 
-/** `credential` is that of a user with a password. */
+/** Who has set a password, if the start of its salt tells. `credential` is that of a user with a password. */
 export function sourceOfPassword(credential: string): SecretSource | undefined {
   if (credential.startsWith(GIVEN_SALT)) return 'user'
   return (['owner', 'user'] as const).find((source) => credential.startsWith(SALT_STARTS[source]))
@@ -212,7 +212,7 @@ export class PasswordFile {
     return listWebUsers(this.#file)
   }
 
-  /** `undefined` when the user was removed, or has another password. */
+  /** The user of a session with its current role; `undefined` when the user was removed, or has another password. */
   async userOf({ name, salt, hash }: Identity): Promise<WebUser | undefined> {
     const found = (await this.#entries.content()).find((one) => one.name === name)
     return found?.salt === salt && found.hash === hash
@@ -226,7 +226,7 @@ export class PasswordFile {
     return entries.map(({ name, role, salt }) => ({ name, role, credential: salt }))
   }
 
-  /** Refuses to take the role from the last administrator. */
+  /** Adds or changes a user. Refuses to take the role from the last administrator. */
   set(change: UserChange): Promise<void> {
     return this.#changes.run(async () => {
       if ((change.role ?? 'administrator') !== 'administrator')
@@ -235,7 +235,7 @@ export class PasswordFile {
     })
   }
 
-  /** Refuses to remove the last administrator. */
+  /** Removes a user. Refuses to remove the last administrator. */
   remove(name: string): Promise<void> {
     return this.#changes.run(async () => {
       await this.#assertNotLastAdministrator(name)
@@ -243,7 +243,7 @@ export class PasswordFile {
     })
   }
 
-  /** It runs in the queue of changes, so two administrators cannot remove each other at once. */
+  /** Throws if the user is the last administrator. The check runs in the queue of changes, so two administrators cannot remove each other at once. */
   async #assertNotLastAdministrator(name: string): Promise<void> {
     const entries = await entriesOf(this.#file, true)
     const administrators = entries.filter(({ role }) => role === 'administrator')
@@ -254,7 +254,7 @@ export class PasswordFile {
     })
   }
 
-  /** `busy` when too many checks run at the same time. */
+  /** Checks a name and a password. The result is `busy` when too many checks run at the same time. */
   async check(name: string, password: string): Promise<Identity | 'wrong' | 'unknown' | 'busy'> {
     if (this.#checks >= CHECKS_MAX) return 'busy'
     this.#checks += 1

@@ -10,7 +10,7 @@ export async function makePrivateFolder(folder: string): Promise<void> {
   await makeFolderAsync(folder, OWNER_ONLY_FOLDER).catch(unwritable(folder))
 }
 
-/** Replaces a file with secrets durably. An encrypted member encrypts that of its webhooks. Throws `CLI_FILE_UNWRITABLE`. */
+/** Replaces a file with secrets durably. An encrypted member encrypts the file of its webhooks. Throws `CLI_FILE_UNWRITABLE`. */
 export async function replacePrivateFile(file: string, text: string): Promise<void> {
   await replaceFileAsync(file, await unlockAndSeal(file, text), OWNER_ONLY).catch(unwritable(file))
 }

@@ -13,7 +13,7 @@ import type { NeededRole } from './roles.ts'
 
 type Kind = 'read' | 'submit' | 'upload' | 'documents'
 
-/** The kind of a request follows from the `access` of its method, unless the method declares `web`. */
+/** The kind of a request for each `access` of a method. A method that declares `web` overrides it. */
 const KINDS: Readonly<Record<BuiltInMethod['access'], Kind | 'none'>> = {
   read: 'read',
   node: 'read',
@@ -29,7 +29,7 @@ const ROLES: Readonly<Record<Kind, NeededRole>> = {
   documents: ['developer', 'clerk', 'auditor'],
 }
 const BATCH_MAX = 200
-/** Transactions have up to 8 MB, in hexadecimal digits. */
+/** The largest body of a request. A transaction has up to 8 MB, and twice as many hexadecimal digits. */
 const BODY_BYTES_MAX = 16_777_216
 
 /** Passes a request or a batch to the node, if the user may make all of them. Transactions are logged first. */
@@ -67,7 +67,7 @@ function kindOf(method: BuiltInMethod | undefined): Kind | 'none' {
   return method === undefined ? 'none' : (method.web ?? KINDS[method.access])
 }
 
-/** Every piece is logged, because a reader can skip any of them. */
+/** Logs the pieces of documents that a user reads. Every piece is logged, because a reader can skip any of them. */
 async function notePieces(caller: Caller, requests: readonly Request[]): Promise<void> {
   const read = requests.flatMap(({ method, params }) => {
     if (method !== 'getDocumentPiece' || !Array.isArray(params)) return []

@@ -5,7 +5,7 @@
 
 import type { Right } from '@bcos-ts/service/internal'
 
-/** Every role may do what a viewer may, and an administrator may do everything. */
+/** The roles of the console's users. Every role may do what a viewer may, and an administrator may do everything. */
 export const WEB_ROLES = [
   'viewer',
   'developer',
@@ -17,8 +17,8 @@ export const WEB_ROLES = [
 ] as const
 
 /**
- * A viewer reads the chain, and a developer also sends transactions with own keys. With the service of the member, an auditor reads
- * amounts and documents, a clerk also pays, and an application also uses contracts. An operator decides in the inbox.
+ * The role of a user. A viewer reads the chain, and a developer also sends transactions with own keys. With the service of the member, an
+ * auditor reads amounts and documents, a clerk also pays, and an application also uses contracts. An operator decides in the inbox.
  */
 export type WebRole = (typeof WEB_ROLES)[number]
 
@@ -40,7 +40,7 @@ export type SecretSource = 'owner' | 'user'
 export interface WebUser {
   readonly name: string
   readonly role: WebRole
-  /** Changes when the name gets another password, or belongs to another person. */
+  /** Identifies the login behind the name. It changes when the name gets another password, or belongs to another person. */
   readonly credential?: string
   /** Set for an API token, which can request operations but never approve them. */
   readonly isProgram?: boolean
@@ -49,7 +49,7 @@ export interface WebUser {
 /** The roles that may do something, beside the administrator. `viewer` stands for all. */
 export type NeededRole = WebRole | readonly WebRole[]
 
-/** A developer has none, because it must not gain the money of the organisation with a new release. */
+/** The rights of each role in the service. A developer has none, because it must not gain the money of the organisation with a new release. */
 const SERVICE_RIGHTS: Readonly<Record<WebRole, readonly Right[]>> = {
   viewer: [],
   developer: [],

@@ -1,5 +1,5 @@
 /**
- * Connects the web console to the service of the member, and tells that who calls.
+ * Connects the web console to the service of the member, and tells the service who calls.
  * @module
  */
 import type { AllianceControl } from '@bcos-ts/alliance'
@@ -75,7 +75,7 @@ export class MemberService {
     return this.gateway() !== undefined
   }
 
-  /** `undefined` while the console has no organisation. */
+  /** The gateway to the service, opened on first use; `undefined` while the console has no organisation. */
   gateway(): ServiceGateway | undefined {
     const init = this.#gateway === undefined ? this.#init.find?.() : undefined
     if (init !== undefined) {
@@ -91,7 +91,7 @@ export class MemberService {
     return this.#gateway
   }
 
-  /** For what the console reads itself. */
+  /** A client of the service, for what the console reads itself. */
   client(): ServiceClient | undefined {
     const gateway = this.gateway()
     return gateway && new ServiceClient(gateway, LOCAL_ACTOR)
@@ -111,7 +111,7 @@ export class MemberService {
 
   /** Why a user may not use a route while the guards may be old. A removed administrator could otherwise leave a token or a webhook behind. */
   refusalOf(user: WebUser | undefined, route: string): string | undefined {
-    // The link of the command stands for the owner of the folder.
+    // The user without a name is never refused: the login link of the command stands for the owner of the folder.
     if (user === undefined || user.name === '' || !this.isOffered) return undefined
     const { ofBackup, found, returned } = readGuardDoubts(this.#places?.folder ?? '')
     const isRefused =
@@ -121,7 +121,7 @@ export class MemberService {
       : undefined
   }
 
-  /** The definition needs no login. A request with a token never falls back on its cookie. */
+  /** Answers a request to the service's API. The OpenAPI definition needs no login. A request with a token never falls back on its cookie. */
   async serve(exchange: Exchange, nobody: Caller): Promise<void> {
     if (exchange.url.pathname === `${API_PATH}/openapi.json`)
       return sendJson(exchange, 200, openApiDocument())
@@ -145,18 +145,18 @@ export class MemberService {
     return user === undefined ? nobody : nobody.as(user)
   }
 
-  /** The link of the command stands for the user of the machine, as the commands do. */
+  /** The user as the service knows it. The login link of the command stands for the user of the machine, as the commands do. */
   #actorOf({ name, credential = '', isProgram = false }: WebUser): Actor {
-    // The name of a user with a password has no colon.
+    // A name with a colon comes from the data folder, because the name of a user with a password has none.
     const origin = name.includes(':') ? this.#places?.dataFolder : this.#places?.userFile
     return name === '' ? LOCAL_ACTOR : { name, credential, isPerson: !isProgram, origin }
   }
 
-  /** The users of this console come first, so that a name in a new rule means one of them. */
+  /** The logins of all consoles of the member. Those of this console come first, so that a name in a new approval rule means one of them. */
   async #staff(): Promise<readonly Actor[]> {
     const { folder, userFile, dataFolder } = this.#places ?? {}
     if (folder === undefined) return []
-    // The list may have been deleted since the start.
+    // The list of the places of logins is written again, because it may have been deleted since the start.
     noteLoginPlaces(folder, this.#init)
     const rank = ({ origin }: Actor): number =>
       origin === userFile || origin === dataFolder ? 0 : 1

@@ -5,7 +5,7 @@ import type { WebUser } from './roles.ts'
 
 const SECRET_BYTES = 32
 const IDLE_MS = 12 * 3_600_000
-/** When there are more, the ones that were not used for the longest time end. */
+/** The most sessions at a time. Beyond that, those that were not used for the longest time end. */
 const SESSIONS_MAX = 2000
 const FAILURES_MAX = 10
 const FAILURES_MS = 60_000

@@ -10,9 +10,9 @@ import { mayDo } from './roles.ts'
 export type SetupRequest = {
   /** Address at which other members reach this machine; empty: found automatically. */
   readonly host: string
-  /** Such as "Bank of China". */
+  /** The name of the organisation as people see it, such as "Bank of China". */
   readonly displayName?: string
-  /** A folder or a bucket. With it, the organisation gets backups and a recovery file. */
+  /** Where backups go: a folder or a bucket. With it, the organisation gets backups and a recovery file. */
   readonly backupTo?: string
   /** The name or the root key of the member that may consent to a new root key. */
   readonly trustee?: string
@@ -32,13 +32,13 @@ export type SetupRequest = {
 
 /** How far the creation of an organisation has come. */
 export interface SetupState {
-  /** `new`: there is no organisation. `working`: it is being created or admitted. `member`: its node runs. */
+  /** The stage of the setup. `new`: there is no organisation. `working`: it is being created or admitted. `member`: its node runs. */
   readonly stage: 'new' | 'working' | 'member'
   /** The words that members compare before they approve. */
   readonly phrase?: string | undefined
-  /** The same as digits. */
+  /** The verification phrase as digits. */
   readonly digits?: string | undefined
-  /** For the organisations that the founder has named. Only administrators see them. */
+  /** The invitations for the organisations that the founder has named. Only administrators see them. */
   readonly invitations?: readonly { readonly name: string; readonly text: string }[] | undefined
   /** The recovery file and its passphrase, which is stored nowhere. Only administrators see them. */
   readonly recovery?: { readonly file: string; readonly passphrase: string } | undefined
@@ -51,7 +51,7 @@ export interface Setup {
   /** JSON-RPC address of the node; '' until the organisation is a member. */
   readonly nodeUrl: string
   state(): Promise<SetupState>
-  /** Begins, and reports progress and failure with the state. */
+  /** Begins the setup. Progress and failure are reported in its state. */
   start(request: SetupRequest): void
   /** Drops the secrets of the state, which an administrator has taken down. */
   forgetSecrets?(): void

@@ -24,7 +24,7 @@ const actorsOf = (users: readonly WebUser[], origin: string): readonly Actor[] =
     origin,
   }))
 
-/** `undefined` until a console has noted where they are. Throws `CLI_FILE_UNREADABLE`. */
+/** The users and API tokens of all consoles of a member; `undefined` until a console has noted where they are. Throws `CLI_FILE_UNREADABLE`. */
 export async function staffOf(folder: string): Promise<readonly Actor[] | undefined> {
   const { userFiles, dataFolders } = readLoginPlaces(folder)
   const lists = await Promise.all([

@@ -6,7 +6,10 @@ import { brotliCompress, constants } from 'node:zlib'
 import type { Exchange } from './exchange.ts'
 
 const compress = promisify(brotliCompress)
-/** The default saves a tenth more, but takes fifty times as long, and the first visitor would wait seconds for it. */
+/**
+ * Options for quick Brotli compression. The default saves a tenth more, but takes fifty times as long, and the first visitor would wait
+ * seconds for it.
+ */
 const QUICK = { params: { [constants.BROTLI_PARAM_QUALITY]: 5 } }
 
 /** The built pages. This path is the same from the sources and from the built package. */
@@ -23,7 +26,7 @@ const TYPES: Readonly<Record<string, string>> = {
 interface StaticFile {
   readonly type: string
   readonly bytes: Uint8Array
-  /** Compressed on the first request. */
+  /** The compressed content, which is made on the first request. */
   compressed?: Promise<Uint8Array>
 }
 
@@ -38,7 +41,10 @@ const POLICY = [
   "form-action 'none'",
   "frame-ancestors 'none'",
 ].join('; ')
-/** Only the threads of the compiler and of hidden payments may run WebAssembly. They cannot connect to anything. */
+/**
+ * The Content Security Policy of the threads of the compiler and of hidden payments. Only they may run WebAssembly, and they cannot connect
+ * to anything.
+ */
 const COMPILER_POLICY = "default-src 'none'; script-src 'self' 'wasm-unsafe-eval'"
 
 /** Headers of all answers. */

@@ -5,7 +5,7 @@ import type { Exchange } from './exchange.ts'
 import { LoginRateLimit } from './sessions.ts'
 import type { Tokens } from './tokens.ts'
 
-/** `undefined` without such a header. A web server in front can use other schemes for its own login. */
+/** The bearer token of a request; `undefined` without one. A web server in front can use other schemes for its own login. */
 export function bearerOf({ request }: Exchange): string | undefined {
   return /^bearer +(.*)$/i.exec(request.headers.authorization ?? '')?.[1]
 }
@@ -20,7 +20,10 @@ export class TokenCheck {
     this.#limit = new LoginRateLimit(clock)
   }
 
-  /** A wrong token gives `nobody`. Only the first ones of an address are logged, so that strangers cannot fill the disk. */
+  /**
+   * The caller that an API token stands for, or `nobody` for a wrong token. Only the first wrong tokens of an address are logged, so that
+   * strangers cannot fill the disk.
+   */
   async callerOf(token: string, nobody: Caller): Promise<Caller> {
     const user = await this.#tokens?.userOf(token)
     if (user !== undefined) return nobody.as(user)

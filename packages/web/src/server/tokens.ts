@@ -62,7 +62,7 @@ export class Tokens {
     this.#random = random
   }
 
-  /** `undefined` for a wrong or removed token. */
+  /** The user that an API token stands for; `undefined` for a wrong or removed token. */
   async userOf(token: string): Promise<WebUser | undefined> {
     const fileName = fileNameOf(token)
     const file =
@@ -78,7 +78,7 @@ export class Tokens {
     return (await this.#entries()).map(userOf)
   }
 
-  /** `credential` is that of a token. */
+  /** Who has made the API token with this credential, if that is known. */
   async sourceOf(credential: string): Promise<SecretSource | undefined> {
     return (await this.#entries()).find((one) => userOf(one).credential === credential)?.source
   }
@@ -118,7 +118,7 @@ export class Tokens {
       await removeFileAsync(file).catch(unwritable(file))
   }
 
-  /** A name has several tokens if two commands have made one at the same time. */
+  /** The tokens with a name. There are several if two commands have made one at the same time. */
   async #named(name: string): Promise<readonly Entry[]> {
     return (await this.#entries()).filter((one) => one.name === name)
   }
@@ -149,7 +149,7 @@ export class Tokens {
 
 const fileNameOf = (token: string): string => `${hash('sha256', token)}.json`
 
-/** The name of a user has no colon. */
+/** A token as a user. Its name begins with `token:`, because the name of a user with a password has no colon. */
 function userOf({ name, role, fileName }: Entry): WebUser {
   return { name: `token:${name}`, role, credential: fileName.slice(0, 32), isProgram: true }
 }

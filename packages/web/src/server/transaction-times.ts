@@ -1,7 +1,7 @@
 import { type Exchange, sendJson } from './exchange.ts'
 import type { NodeProxy } from './node-proxy.ts'
 
-/** Other nodes may be stopped or slow, and the own one has answered long before. */
+/** How long to wait for a node's answer. Other nodes may be stopped or slow, and the console's own node has answered long before. */
 const PATIENCE_MS = 3000
 const HASH = /^0x[0-9a-f]{64}$/
 

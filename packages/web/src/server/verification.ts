@@ -21,7 +21,7 @@ const SOURCE_BYTES_MAX = 8_000_000
 const COMPILE_MS = 120_000
 const WAITING_MAX = 8
 const KEPT_MAX = 200
-/** A source that took too long is not tried again sooner. */
+/** The pause before a source that took too long to compile is tried again. */
 const RETRY_MS = 600_000
 
 interface Kept {
@@ -101,7 +101,7 @@ export class SourceVerifier {
     } finally {
       clearTimeout(timer)
       this.#waiting -= 1
-      // A loaded compiler takes much memory.
+      // The thread ends when no source waits, because a loaded compiler takes much memory.
       if (this.#waiting === 0) await this.#thread.close()
     }
   }

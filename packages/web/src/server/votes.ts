@@ -63,7 +63,7 @@ export function withSecondPerson(
       )
       return control.changeRole(input)
     },
-    // A new group has no approval rule yet.
+    // Proposing a group needs a second person too, because the new group has no approval rule yet.
     proposeGroup: async (input) => {
       await allow(['proposeGroup', input], () => `propose the group ${JSON.stringify(input)}`)
       return control.proposeGroup(input)

@@ -60,7 +60,7 @@ export interface WebConsoleInit {
    */
   readonly host?: string
   /**
-   * 0 selects a free one.
+   * The port to listen on; 0 selects a free one.
    * @default 0
    */
   readonly port?: number
@@ -103,7 +103,7 @@ export interface WebConsole {
   readonly port: number
   /** Address of the console. */
   readonly url: string
-  /** The same with the token that logs in. Browsers do not send this part of an address. */
+  /** The address of the console with the token that logs in. The token is in the fragment, which browsers do not send. */
   readonly loginUrl: string
   /** A further link, which logs in with this role until the console stops. */
   linkFor?(role: WebRole): string
@@ -113,9 +113,9 @@ export interface WebConsole {
 const HOST = '127.0.0.1'
 const ALERT_PERIOD_MS = 10_000
 const DEADLINE_MS = 30_000
-/** For a document of 1 GiB. */
+/** The time that an upload may take, enough for a document of 1 GiB. */
 const UPLOAD_MS = 3_600_000
-/** The query of a document names its recipients, and a character can take twelve bytes there. */
+/** The largest size of a request's headers. The query of a document names its recipients, and a character can take twelve bytes there. */
 const HEADER_BYTES_MAX = 65_536
 
 /** Starts the server. Throws `HTTP_LISTEN_FAILED` when it cannot listen, `CLI_FILE_UNWRITABLE` for `dataFolder`, and `CLI_FILE_UNREADABLE` for `oidcFile`. */
@@ -166,7 +166,7 @@ export async function startWebConsole(init: WebConsoleInit): Promise<WebConsole>
   history.start(systemTimers)
   service.gateway()
   alerts.start(systemTimers, init.alertPeriodMs ?? ALERT_PERIOD_MS)
-  // The first query starts it again, and reports why the node does not answer.
+  // A failure is ignored here: the first query starts the console's own index again, and reports why the node does not answer.
   followed?.start().catch(() => {})
   const { port } = server
   const url = `http://${shownHost(host)}:${port}/`
@@ -248,7 +248,10 @@ async function openOidc(
   return file === undefined ? undefined : OidcLogin.open({ file, dataFolder, clock, random })
 }
 
-/** A browser comes back to the callback from a page of the provider, and the state protects that request. */
+/**
+ * Why a request is refused for its host or origin. The login callback may have any origin: a browser comes there from a page of the
+ * provider, and the `state` protects that request.
+ */
 function refusalOf(
   origins: OriginCheck,
   { url, request: { headers } }: Exchange,
@@ -283,7 +286,7 @@ function followedNode({
       })
 }
 
-/** A log that cannot be written stops the start, because nobody could log in. */
+/** Opens the log of actions. A log that cannot be written stops the start, because nobody could log in. */
 async function openLog(folder: string | undefined, clock: Clock): Promise<ActionLog> {
   if (folder === undefined) return new ActionLog(undefined, clock)
   await makePrivateFolder(folder)

@@ -19,24 +19,24 @@ interface CompilerWorker {
 
 const OPENZEPPELIN = '@openzeppelin/contracts/'
 
-/** By the version of their compiler. */
+/** The running compiler workers, by Solidity version. */
 const workers = new Map<string, CompilerWorker>()
 
 /** A contract that can be deployed, unless it needs libraries or has no code. */
 export interface Compiled {
   readonly name: string
-  /** With the errors of other contracts in the sources. */
+  /** The contract's ABI, with the errors of the other contracts in the sources added. */
   readonly abi: AnyAbi
   readonly code: Uint8Array
   readonly needsLibraries: boolean
   readonly timeUnit?: string | undefined
   readonly countsMilliseconds?: boolean | undefined
-  /** All that compiles it again. */
+  /** Everything that is needed to compile the contract again. */
   readonly source?: unknown
 }
 
 async function compile(request: CompileRequest): Promise<Compiled> {
-  // Loading a compiler with SM3 evaluates text, which the policy of this page forbids.
+  // The server compiles for national chains: loading a compiler with SM3 evaluates text, which this page's Content Security Policy forbids.
   if (request.suite === 'guomi') return compileOnServer(request)
   try {
     const { abi, errors = [], libraries = [], ...others } = await compileWith(request, run)
@@ -96,12 +96,12 @@ export async function compileFile(
   const { sources, outside } = await collectSources(main, async (unit, importer = '') => {
     const base = unit.replace(/^.*\//, '')
     const beside = importer.replace(/[^/]*$/, '') + unit
-    // Files that were uploaded one by one have lost their folders.
+    // An import is also looked up by its bare file name, because files that were uploaded one by one have lost their folders.
     const own = [unit, beside, ...(unit.startsWith('@') ? [] : [base])].find((one) =>
       files.has(one),
     )
     if (own !== undefined) return { path: own, text: files.get(own) ?? '' }
-    // Files of two releases do not fit together.
+    // If the user has uploaded OpenZeppelin, the server's copy fills no gaps: files of two releases do not fit together.
     if (hasOwnOpenZeppelin && unit.startsWith(OPENZEPPELIN)) return undefined
     const path = unit.startsWith(OPENZEPPELIN) ? unit : base
     const { body } = await askServer(

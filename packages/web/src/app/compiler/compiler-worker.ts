@@ -13,7 +13,10 @@ type Call = (
 /** What the file of a compiler defines. */
 interface Solidity {
   readonly _solidity_compile?: unknown
-  /** Only old compilers have it. Their `cwrap` evaluates text, which the policy of this page forbids. */
+  /**
+   * Calls a function of the compiler. Only old compilers have `ccall`. Their `cwrap` evaluates text, which this page's Content Security
+   * Policy forbids.
+   */
   readonly ccall?: (...call: readonly [...Parameters<Call>, values: readonly unknown[]]) => string
   readonly cwrap: Call
 }
@@ -34,7 +37,7 @@ const thread = globalThis as unknown as Thread
 
 thread.importScripts(new URL(`../solidity/${thread.name}.js`, location.href).href)
 
-/** Without functions that read files: the input contains all sources. */
+/** Runs the compiler without callbacks that read files, because the input contains all sources. */
 function compile(input: string): string {
   const isNew = thread.Module._solidity_compile !== undefined
   return isNew ? call('solidity_compile', input, 0, 0) : call('compileStandard', input, 0)

@@ -11,7 +11,7 @@ const PACKAGES = /^(?:.*\/)?node_modules\//
 /** Output of build tools, and what macOS adds to archives. */
 const SKIPPED = /^(?:artifacts|cache|out|__MACOSX)\/|(?:^|\/)\./
 
-/** A folder also has the sources of libraries, so the chosen encoding holds only for the files that are not UTF-8. */
+/** Decodes an uploaded source. The chosen encoding applies only to files that are not UTF-8, because a folder also has the sources of libraries. */
 function sourceText(bytes: Uint8Array, encoding: string): string {
   try {
     return textOfFile(bytes, { decoder: new TextDecoder('utf-8', { fatal: true }) })
@@ -20,7 +20,7 @@ function sourceText(bytes: Uint8Array, encoding: string): string {
   }
 }
 
-/** Texts by their paths within the chosen folder. Of `node_modules`, only the files that the others import. */
+/** Reads the uploaded sources, by their paths within the chosen folder. From `node_modules` it reads only the files that other sources import. */
 export async function readUploads(
   uploads: readonly Upload[],
   encoding = 'utf-8',
@@ -39,7 +39,7 @@ export async function readUploads(
   }
   const own = all.map(([path]) => path).filter((path) => !PACKAGES.test(path))
   for (const path of own) await read(path)
-  // Compiling reports what is wrong with a source.
+  // Errors in following the imports are ignored here: compiling reports what is wrong with a source.
   if (own.length < all.length)
     for (const path of own) await collectSources(path, read).catch(() => {})
   return texts

@@ -24,7 +24,7 @@ export interface SourceProblem {
 }
 
 export interface Editor {
-  /** Marks them, and scrolls to the first. */
+  /** Marks the compiler's errors in the source, and scrolls to the first. */
   showProblems(problems: readonly SourceProblem[]): void
   close(): void
 }
@@ -62,7 +62,8 @@ const COLOURS = HighlightStyle.define([
 const INVISIBLE = /[\u200B-\u200F\u202A-\u202E\u2060-\u2069]/
 
 export function openEditor(place: HTMLElement, { label, text, onChange }: EditorInit): Editor {
-  // There CodeMirror constructs its style sheets. Elsewhere it adds a style element, which the policy of this page forbids.
+  // In a shadow root, CodeMirror constructs its style sheets. Elsewhere it adds a style element, which this page's Content Security Policy
+  // forbids.
   const root = place.shadowRoot ?? place.attachShadow({ mode: 'open' })
   const view = new EditorView({
     root,
@@ -79,7 +80,7 @@ export function openEditor(place: HTMLElement, { label, text, onChange }: Editor
       solidity,
       syntaxHighlighting(COLOURS),
       THEME,
-      // Code far to the right would be overlooked.
+      // Long lines are wrapped, because a reader would overlook code far to the right.
       EditorView.lineWrapping,
       EditorState.readOnly.of(onChange === undefined),
       EditorView.contentAttributes.of({ 'aria-label': label, tabindex: '0' }),

@@ -1,6 +1,6 @@
 import type { SourceProblem } from './editor.ts'
 
-/** Compilers from 0.6 on write the place below the message, older ones before it. */
+/** Patterns for a compiler error and its place in the source. Compilers from 0.6 on write the place below the message, older ones before it. */
 const PLACES = [
   /(?<message>\w*Error: .*)\n\s*--> (?<unit>.+):(?<line>\d+):(?<column>\d+):/g,
   /(?:^|: )(?<unit>[^:\n]+):(?<line>\d+):(?<column>\d+): (?<message>\w*Error: .*)/gm,

@@ -45,7 +45,7 @@ export type ActField = (typeof ACTS)[Act][number]
 export const needsKey = (act: Act): boolean =>
   !['release', 'cancel', 'create', 'replaceAuditor'].includes(act)
 
-/** These send no transaction, so a regulator may use them. */
+/** Whether an act sends no transaction, so that a regulator may use it. */
 export const isLocal = (act: Act): boolean => ['answer', 'showKey', 'changeAuditor'].includes(act)
 
 export interface ActOrder {
@@ -61,13 +61,13 @@ export interface ActOrder {
 }
 
 export interface ActResult {
-  /** About the auditor. With `isStopped`, nothing was sent, because the user has not seen it yet. */
+  /** A notice about the asset's auditor. With `isStopped`, nothing was sent, because the user has not seen the notice yet. */
   readonly notice?: string | undefined
   readonly noticeCause?: Cause | undefined
   readonly isStopped?: boolean
-  /** For the other party: the id of an offer, or a public key. */
+  /** A text to pass to the other party: the id of an offer, or a public key. */
   readonly text?: string
-  /** Of the auditor: for a recovery, or for the change of its own key. */
+  /** The auditor's answer, for a recovery or for the change of its own key. */
   readonly answer?: string
   readonly disclosed?: { readonly disclosure: HiddenDisclosure; readonly result: string }
   readonly account?: {

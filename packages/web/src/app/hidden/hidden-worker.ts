@@ -102,7 +102,7 @@ async function answer({
   const suite = suiteName === 'guomi' ? guomiSuite : standardSuite
   const { input, blockNumber } = question
   const direct = input && readHiddenPayment(input, { viewingKey, as: 'auditor', suite })
-  // The records also know the earlier keys of the auditor.
+  // If the input gives no amount, the asset's records are read: they also know the earlier keys of the auditor.
   if (direct === undefined || (direct.amount === undefined && question.logs.length > 0))
     return ofLogs(question, viewingKey, suite)
   return {
@@ -111,7 +111,10 @@ async function answer({
   }
 }
 
-/** Payments of contracts are only in the records, which name the block and not the transaction. A log alone proves nothing. */
+/**
+ * Finds a transaction's hidden payments by matching its logs with the asset's records. Payments of contracts are only in the records, which
+ * name the block and not the transaction. A log alone proves nothing.
+ */
 async function ofLogs(
   { logs, blockNumber }: Extract<HiddenQuestion, { blockNumber: number }>,
   viewingKey: Uint8Array,

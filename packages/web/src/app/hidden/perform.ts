@@ -19,10 +19,10 @@ import { checkAuditor, offerExpiry } from '@bcos-ts/privacy/internal'
 import { HiddenSignature } from '@bcos-ts/protocol/internal/hidden'
 import type { Act, ActField, ActOrder, ActResult } from './acts.ts'
 
-/** These show an amount to an auditor. */
+/** The acts that show an amount to an auditor. */
 const PAYING: ReadonlySet<Act> = new Set(['pay', 'offer', 'offerSwap', 'takeSwap'])
 
-/** The result of a write is the hash of its transaction. `keyIn` opens a further key file. */
+/** Performs an act on a hidden asset. The result of a write is the hash of its transaction. `keyIn` opens a further key file. */
 export async function perform(
   contract: HiddenAssetContract<string>,
   order: ActOrder,
@@ -105,13 +105,13 @@ async function disclose(
     outputs: ['uint256', 'uint256'],
   }
   const latest = await wallet.history({ fromBlock: Number((await contract.read(call))[1]) })
-  // Evidence is final only with a later block.
+  // Evidence is final only with a later block, so a call that changes nothing is sent to cause one.
   if (disclosed.disclosure.event === undefined || latest.some(({ index }) => index === record))
     await contract.write({ signature: HiddenSignature.versionOf, values: [asset] })
   return { disclosed }
 }
 
-/** Without a key, it is the auditor that the group requires, if any. */
+/** The auditor's public key: the given one, or, if `key` is empty, the one that the group requires, if any. */
 async function auditorOf(contract: HiddenAssetContract<string>, key: string): Promise<Uint8Array> {
   const required = key === '' ? await requiredHiddenAuditors(contract) : undefined
   return required?.[0] ?? fromHex(key)

@@ -7,7 +7,7 @@ import { findHiddenDecimals, offerIds, readOffer } from '@bcos-ts/privacy/intern
 import { OFFER_LIFE_MS_MAX } from '@bcos-ts/protocol/internal/hidden'
 import type { NativeContract } from '@bcos-ts/sdk'
 
-/** The contract refuses to answer for an asset or an account that it does not know. */
+/** Whether the contract has refused to answer, as it does for an asset or an account that it does not know. */
 function isRefusal(error: unknown): boolean {
   return isBcosError(error, 'SDK_CALL_FAILED') || isBcosError(error, 'PRIVACY_REFUSED')
 }

@@ -12,10 +12,13 @@ import {
 import { memberOf } from '../net/server.ts'
 import type { ActOrder, ActResult } from './acts.ts'
 
-/** Of the native contract `HiddenAsset`. The package `privacy` is loaded only by the worker. */
+/** The address of the native contract `HiddenAsset`. It does not come from the package `privacy`, which only the worker loads. */
 export const HIDDEN_ADDRESS = `0x${addressOfNative('hiddenAsset')}`
 
-/** The payments of an asset, those of a transaction, or those of a list. `input` is that of a direct call of the contract. */
+/**
+ * What the worker is asked for: an act, or the payments of an asset, a transaction or a list. `input` is the data of a direct call of the
+ * contract.
+ */
 export type HiddenQuestion =
   | ActOrder
   | { readonly listed: readonly ListedPayment[] }
@@ -39,20 +42,20 @@ export interface HiddenJob extends KeyFile {
 
 export interface HiddenAnswer {
   readonly records: readonly HiddenEvent[]
-  /** By asset, in a group with the extension `hidden_settlement`. */
+  /** What backs each asset, in a group with the extension `hidden_settlement`. */
   readonly backings?: readonly (readonly [asset: string, backing: HiddenBacking | undefined])[]
-  /** Of an act, unless it was interrupted. */
+  /** The result of an act, unless the act was interrupted. */
   readonly done?: ActResult
-  /** Of the payments of a list. */
+  /** The decrypted amounts of the payments of a list. */
   readonly amounts?: readonly (bigint | undefined)[]
   readonly isWrongKey?: boolean
   /** The records begin with the upgrade of the asset in this block. */
   readonly since?: number
-  /** Some are payments of other transactions of the block, with the same parties and memo. */
+  /** Whether some of the records are payments of other transactions of the block, with the same parties and memo. */
   readonly isOfBlock?: boolean
 }
 
-/** The worker has no connection and no key of an account, so the page calls contracts for it. A write gives the hash of its transaction. */
+/** The contract calls that the page makes for the worker, which has no connection and no account key. A write gives the hash of its transaction. */
 function servicesOf(contract: NativeContract) {
   return {
     read: (call: NativeCall) => contract.read(call),
@@ -87,10 +90,10 @@ export type FromWorker =
   | { readonly found: HiddenAnswer }
   | { readonly problem: string }
 
-/** Sending only these again would look as if the whole act were done. */
+/** Matches the calls that only prepare an act. Sending just such a call again would look as if the whole act were done. */
 const PREPARATION = /^(?:approve|announceKey|tallyRecords|paymentAt|versionOf)\(/
 
-/** Runs a thread, which ends with its key when it has answered, or at the signal. */
+/** Runs a job in a new worker thread. The thread ends, and its viewing key with it, when it has answered or `signal` aborts. */
 export function readHidden(
   user: NativeUser,
   job: HiddenJob,

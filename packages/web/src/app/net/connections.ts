@@ -1,6 +1,7 @@
 /**
- * A browser opens six connections to a server. Requests that wait for a frozen node would take all, and even a logout would
- * wait behind them. So they share three, and the others stay free for the height, the examination and the console itself.
+ * How many connections the requests to the node share. A browser opens six connections to a server. Requests that wait for a frozen node
+ * would take all, and even a logout would wait behind them. The other three stay free for the height, the examination and the console
+ * itself.
  * @module
  */
 const SHARED = 3

@@ -42,13 +42,13 @@ async function write(url: string, request: RequestInit): Promise<BatchAnswer> {
   }
 }
 
-/** Throws an error with the cause if the file cannot be read at all. */
+/** Lets the service check an uploaded list of payments. Throws an error with the cause if the file cannot be read at all. */
 export async function checkList(groupId: number, { request, content }: Upload): Promise<ListCheck> {
   const url = serviceUrl(groupId, 'list-checks', { ...request })
   return (await fetchService(url, postOf(content))).json()
 }
 
-/** Stores exactly the rows of the check with this digest. It does not throw. */
+/** Lets the service store and pay exactly the rows of the check with this digest. Does not throw. */
 export function payList(
   groupId: number,
   { request, content }: Upload,
@@ -59,7 +59,7 @@ export function payList(
   return write(url, postOf(content, key))
 }
 
-/** It does not throw. */
+/** Asks the service to cancel a batch of payments. Does not throw. */
 export function cancelBatch(groupId: number, id: string, key: string): Promise<BatchAnswer> {
   return write(batchUrl(groupId, id, '/cancellation'), postOf(null, key))
 }

@@ -13,7 +13,7 @@ const ANSWER_MS = 40_000
 const TOO_MANY_REQUESTS = 429
 const SERVER_ERROR = 500
 
-/** After these statuses, a write may have taken effect or not. */
+/** Whether the HTTP status leaves it open if a write has taken effect. */
 export const leavesOutcomeOpen = ({ status }: Response): boolean =>
   status === TOO_MANY_REQUESTS || status >= SERVER_ERROR
 
@@ -23,25 +23,25 @@ export interface Draft {
   readonly terms: Terms
   readonly path: string
   readonly body?: object
-  /** Set for the decision on an operation of somebody else. */
+  /** Set if the draft approves or declines an operation that somebody else has requested. */
   readonly decision?: { readonly isApproved: boolean; readonly requestedBy: string }
-  /** An invoice is first sent as a document to these members. */
+  /** The invoice that is first sent as a document to the members in `to`. */
   readonly upload?: { readonly name: string; readonly to: string; readonly file?: Blob | undefined }
 }
 
 export interface Order extends Draft {
   readonly key: string
-  /** When the user has last confirmed it. Absent before that. */
+  /** When the user last confirmed the order. Absent before the first confirmation. */
   readonly confirmedMs?: number
-  /** Set when the user enters a request again that is still kept. It then stands for the earlier one. */
+  /** Set when the user enters a request again that the browser still keeps. This order then stands for the earlier one. */
   readonly isEnteredAgain?: boolean | undefined
-  /** Set when the user wants the same a second time: when the first one was confirmed. */
+  /** When the first order was confirmed. Set only if the user wants the same order a second time. */
   readonly firstMs?: number | undefined
   /** Starts the operation again if it has had no effect. */
   readonly isRetry?: boolean
 }
 
-/** `waiting` needs a second person, and `never` has had no effect. */
+/** What has become of an order. The outcome `waiting` needs a second person, and `never` has had no effect. */
 export interface OrderProgress {
   readonly outcome: 'done' | 'waiting' | 'unknown' | 'never'
   readonly operation?: Operation | undefined
@@ -69,12 +69,12 @@ interface Write {
   readonly body: Blob | string
 }
 
-/** `isRepeated` says that an earlier request may have arrived, so that a refusal of this one proves nothing. */
+/** Sends one write to the service. `isRepeated` says that an earlier request may have arrived, so that a refusal of this one proves nothing. */
 async function write(groupId: number, request: Write, isRepeated: boolean): Promise<OrderProgress> {
   const { path, key, query, body } = request
   const response = await fetch(serviceUrl(groupId, path, query), {
     ...postOf(body, key),
-    // An upload takes as long as it needs.
+    // Only a JSON request has a time limit. An upload takes as long as it needs.
     ...(typeof body === 'string' && { signal: AbortSignal.timeout(ANSWER_MS) }),
   })
   const answer: Operation & Partial<Problem> & { readonly operation?: Operation } =
@@ -89,7 +89,7 @@ async function write(groupId: number, request: Write, isRepeated: boolean): Prom
     : { ...progressOf(known), cause }
 }
 
-/** A reload loses the file, but the service may have it. */
+/** Uploads the document of an order. A repetition first asks whether the service has the document, because a reload loses the file. */
 async function sendUpload(
   groupId: number,
   order: Order,

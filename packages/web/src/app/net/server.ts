@@ -17,7 +17,7 @@ export function askServer(path: string, request?: unknown): Promise<ServerAnswer
   return OF_NODE.test(path) ? inTurn(ask) : ask()
 }
 
-/** Does not wait behind other requests for the node. */
+/** Sends a request to the console's server without waiting behind other requests for the node. */
 export async function askServerAtOnce(path: string, request?: unknown): Promise<ServerAnswer> {
   const response = await fetch(`api/${path}`, {
     ...(request !== undefined && {
@@ -27,7 +27,7 @@ export async function askServerAtOnce(path: string, request?: unknown): Promise<
     }),
   })
   const text = await response.text()
-  // A proxy reports its failures as pages.
+  // The body is parsed only if it is JSON, because a proxy reports its failures as HTML pages.
   const isJson = response.ok || response.headers.get('Content-Type')?.includes('json') === true
   return { status: response.status, body: isJson && text !== '' ? JSON.parse(text) : undefined }
 }

@@ -39,7 +39,7 @@ export function serviceUrl(groupId: number, path: string, parameters: Query = {}
   return `api/v1/groups/${groupId}/${path}?${query}`
 }
 
-/** A text is sent as JSON. */
+/** The options of a POST request, with an optional idempotency key. A string body is sent as JSON. */
 export const postOf = (body: ArrayBuffer | Blob | string | null, key?: string): RequestInit => ({
   method: 'POST',
   headers: {
@@ -49,7 +49,7 @@ export const postOf = (body: ArrayBuffer | Blob | string | null, key?: string): 
   body,
 })
 
-/** The service has a `message`, and the console before it a `reason`. */
+/** The refusal in the body of an error. The service puts its text in `message`; the console in front of it uses `reason`. */
 export const refusalIn = (body: Partial<Problem>): Refusal => ({
   message: body.message ?? memberOf(body, 'reason'),
   code: body.code,

@@ -98,7 +98,7 @@ function Summary({ address }: { readonly address: string }) {
   )
 }
 
-/** Without an answer about its code, an address is not called an account. */
+/** The label of an address: contract or account. While the node has not told its code, an address is not called an account. */
 function kindOf(isContract: boolean | undefined, t: Translate) {
   if (isContract === undefined) return { kind: t('notKnown'), title: t('address') }
   const kind = t(isContract ? 'contract' : 'account')

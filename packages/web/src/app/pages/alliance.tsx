@@ -98,7 +98,7 @@ function MembersPanel({ view }: AlliancePartProps) {
   )
 }
 
-/** The name on which the members have voted always stands beside the one that it has chosen. */
+/** Shows a member's display name. The fixed name, on which the members have voted, always stands beside it. */
 function MemberName({ member }: { readonly member: MemberView }) {
   const t = useText()
   const { name, displayName = name, isSelf } = member
@@ -179,7 +179,7 @@ function Votes({ names, needed }: { readonly names: readonly string[]; readonly 
   )
 }
 
-/** Never shows the words of a request: the administrator types what the candidate reads out. */
+/** Lists the requests to join the alliance. It never shows a request's verification phrase: the administrator types what the candidate reads out. */
 function RequestsPanel({ view }: AlliancePartProps) {
   const t = useText()
   const task = useDecisions()

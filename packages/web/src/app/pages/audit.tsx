@@ -81,7 +81,7 @@ export function AuditPage({ args: [text = ''] }: PageProps) {
   )
 }
 
-/** The index knows only the address of all hidden assets, so one of them is picked here. */
+/** Narrows a query of transfers to one hidden asset. The index cannot do that: it knows only the address that all hidden assets share. */
 function ofAsset(query: ChainIndex['transfers'], asset: string | undefined): typeof query {
   if (asset === undefined) return query
   return async (filter) => {
@@ -117,7 +117,7 @@ function Answer({
       outcome: OUTCOMES.find((one) => one === fields['outcome']),
       fees: fields['fees'] === 'yes',
     }
-    // The pages of a list belong to one filter.
+    // The pages of a list belong to one filter, so a new `key` starts the list again.
     const key = question.accounts?.length
     if (kind === 'events') return <EventList key={key} filter={eventFilter(question)} />
     if (kind === 'transactions')

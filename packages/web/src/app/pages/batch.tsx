@@ -60,7 +60,7 @@ function Panels({ batch, onChange }: Props & { readonly onChange: () => void }) 
   const answer = useBatchRows(batch)
   const rows = answer.value?.items
   const isChanging = batch.state === 'running' || batch.counts.unknown > 0 || answer.isLoading
-  // The rows are read less often than the counts, and a sum must not contradict them.
+  // Rows that lag behind the batch's counts are not summed up: the rows are read less often, and a sum must not contradict the counts.
   const isBehind = isChanging && rows !== undefined && !haveCounts(rows, batch)
   return (
     <>
@@ -135,7 +135,7 @@ function ProgressPanel({
   const user = useSession().user || COMMAND_USER
   const { id, state, outcome, counts, problem, approvalId } = batch
   const progress = progressOf(batch)
-  // A second person declines instead of cancelling.
+  // A user who can be the second person declines a waiting batch instead of cancelling it.
   const mayDecide = mayAct && approvalId !== undefined && user !== batch.requestedBy
   return (
     <Panel title={l('progress')} actions={<BatchBadge {...batch} />}>

@@ -142,7 +142,10 @@ function ReceiptTable({ receipts }: { readonly receipts: readonly ReceiptSummary
   )
 }
 
-/** Receipts of a list have no input. The questions of all rows travel in one request. */
+/**
+ * Shows the function that a transaction has called. Listed receipts have no input, so each row asks for its transaction; all rows share one
+ * request.
+ */
 function FunctionName({
   receipt: { from, to, transactionHash },
 }: {

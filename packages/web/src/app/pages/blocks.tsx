@@ -18,7 +18,7 @@ export function BlocksPage() {
   const [fixed, setFixed] = useState<number>()
   const newest = fixed ?? height
   const blocks = useAnswer(() => loadBlocks(chain, newest, PAGE), [fixed], [newest])
-  // The figures are about the newest blocks, so they stay while another page loads.
+  // The figures are about the newest blocks, so the first loaded page is kept for them while another page loads.
   const first = useRef(blocks.value)
   first.current ??= blocks.value
   const move = (step: -1 | 1): void => {

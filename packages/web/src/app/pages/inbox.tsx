@@ -55,7 +55,10 @@ export function InboxPanel() {
   )
 }
 
-/** Never shows the words of a request: the administrator types what the candidate reads out. */
+/**
+ * The form that approves or declines an item of the inbox. It never shows a request's verification phrase: the administrator types what the
+ * candidate reads out.
+ */
 function AnswerForm(props: {
   readonly item: InboxItem
   readonly task: Task
@@ -101,7 +104,10 @@ function AnswerForm(props: {
   )
 }
 
-/** A member could otherwise put another proposal under the pointer just before a click. */
+/**
+ * Whether an item has kept its position for `SETTLE_MS`. Without that wait, a member could put another proposal under the pointer just
+ * before a click.
+ */
 function useIsSettled(position: number): boolean {
   const [settled, setSettled] = useState<number>()
   useEffect(() => {

@@ -51,7 +51,7 @@ export function ListPage() {
   const input = useRef<HTMLInputElement>(null)
   const choose = ({ currentTarget }: { readonly currentTarget: HTMLInputElement }): void => {
     setFile(currentTarget.files?.[0] ?? file)
-    // The browser then reports a corrected file of the same name too.
+    // Clearing the input makes the browser report a corrected file of the same name too.
     currentTarget.value = ''
   }
   const chooser = (

@@ -20,7 +20,7 @@ interface Member {
   readonly nodeId: string
   readonly role: 'sealer' | 'observer' | 'free'
   readonly height: number | undefined
-  /** Votes for the next block. */
+  /** How far the node has voted for the next block. */
   readonly vote: 'committed' | 'signed' | undefined
   readonly view: number | undefined
 }
@@ -140,7 +140,7 @@ function RolePanel({ members }: { readonly members: readonly Member[] }) {
   const t = useText()
   const chain = useChain()
   const action = useAction()
-  // A closed group refuses these calls.
+  // The panel is hidden in a closed group, which refuses the calls that change a node's role.
   if (useClosedGroup().value !== null) return null
   const question = ({ text }: FormValues): string => {
     const role = (['sealer', 'observer'] as const).find((one) => one === text('role')) ?? 'free'

@@ -92,10 +92,10 @@ function Assets() {
   )
 }
 
-/** Payments. A group without assets shows its transactions, and a node without an index its blocks. */
+/** The latest payments of the group. A group without assets shows its transactions, and a node without an index its blocks. */
 function Recent() {
   const { client, nodes } = useChain()
-  // The list of nodes is renewed every few seconds, however fast the blocks come.
+  // `nodes` triggers the renewal, because that list is renewed every few seconds, however fast the blocks come.
   const { value: assets, error } = useAnswer(() => client.index.tokens({ limit: 1 }), [], [nodes])
   if (isUnknownMethod(error)) return <LatestBlocks />
   if (assets === undefined) return <Loading error={error} />

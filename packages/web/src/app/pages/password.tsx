@@ -8,10 +8,10 @@ import { TaskOutcome, useTask } from '../state/action.tsx'
 import { useText } from '../state/language.ts'
 import { useSession } from '../state/session.ts'
 
-/** A user who changes the own password stays the same person for approval rules. */
+/** The page on which users change their own password. They stay the same person for approval rules. */
 export function PasswordPage() {
   const [t, task, { user }] = [useText(), useTask(), useSession()]
-  // A new key empties the fields.
+  // Counts the changes of the password. The count is a Preact `key`, so each change empties the fields.
   const [changes, setChanges] = useState(0)
   const save = ({ text }: FormValues) =>
     task.run(async () => {

@@ -14,7 +14,7 @@ import { FINDINGS_ZH, REASONS_ZH } from '../texts/findings.ts'
 
 const REFRESH_MS = 3000
 const EXAMINE_MS = 15_000
-/** The first examination can meet a node that is still ending. Further ones of a stopped node cost little. */
+/** How often a stopped node is examined again. The first examination can meet a node that is still ending, and further ones cost little. */
 const EXAMINE_STOPPED_MS = 3000
 
 /** What is wrong, in the words of `bcos-ts why-stuck` and `bcos-ts doctor`. */
@@ -107,7 +107,10 @@ function FindingText({
   return <bdi>{text.replaceAll(/\{(\w+)\}/g, valueOf)}</bdi>
 }
 
-/** Findings belong to a state of the node and its peers. When that changes, they are gone and the node is examined again. */
+/**
+ * The findings of the node's examination. They belong to one state of the node and its peers: when that changes, they are dropped and the
+ * node is examined again.
+ */
 function useFindings() {
   const { nodes, allianceView } = useChain()
   const node = useContext(NodeStateContext)
@@ -141,7 +144,7 @@ function Examination() {
   const { value, error, isAsked, isOld, loadedMs, again } = useFindings()
   const all = value ?? []
   const conditions = all.filter(({ isCondition }) => isCondition === true)
-  // As for `doctor`, the first error of the node is also a reason.
+  // The reasons against production: as for `doctor`, they include the first error of the node.
   const reasons = [
     ...all
       .filter(({ state, isCondition }) => state === 'wrong' && isCondition !== true)

@@ -195,7 +195,7 @@ function UnderWay(statement: Statement) {
   )
 }
 
-/** A repayment first locks its money. That lock says nothing once the repayment is in the statement too. */
+/** Leaves out the lock with which a repayment begins. The lock says nothing once the repayment is in the statement too. */
 function withoutSpentLocks(movements: readonly Movement[]): readonly Movement[] {
   const spent = new Set(
     movements.filter(({ kind }) => kind === 'repayment').map((one) => one.offer),

@@ -26,7 +26,7 @@ import {
 import { useAnswer } from '../state/use-answer.ts'
 
 const PAGE = 100
-/** A page holds all rows that it sorts in memory. */
+/** The most rows that the page sorts, because it must hold them all in memory. */
 const SORTED_MAX = 100_000
 
 /** The rows of a table, like a spreadsheet. */
@@ -127,7 +127,7 @@ function StoredRows({ source, choice: { filter }, changes, ...grid }: ShownProps
   )
 }
 
-/** An order needs all rows that match. */
+/** Shows the rows sorted by a column. Sorting must first read all rows that match. */
 function SortedRows({ source, choice, changes, ...grid }: ShownProps) {
   const t = useText()
   const [count, onProgress] = useState(0)

@@ -73,7 +73,7 @@ export function TokenPage({ args }: PageProps) {
   )
 }
 
-/** Hidden assets share one address, and have their totals in the list of tokens. */
+/** The totals of the token at an address. Hidden assets are left out: they share one address, and have their totals in the list of tokens. */
 function useTotals(address: string) {
   const { client, height } = useChain()
   const listed = useAnswer(() => client.index.tokens({ token: address }), [address], [height]).value

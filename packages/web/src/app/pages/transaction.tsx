@@ -22,7 +22,7 @@ export function TransactionPage({ args: [hash = ''] }: PageProps) {
   const t = useText()
   const { client, height } = useChain()
   const kept = useRef<FoundTransaction>(undefined)
-  // One that is not in a block yet may be in the next.
+  // A transaction that is not in a block yet may be in the next, so it is looked up at each height until it is found.
   const load = async () =>
     HASH.test(hash) ? (kept.current ??= await loadTransaction(client, hash)) : undefined
   const { value, error, loadedMs } = useAnswer(load, [hash], [kept.current ?? height])

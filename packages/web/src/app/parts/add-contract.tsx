@@ -15,7 +15,7 @@ export function AddContractPanel({
   address,
   onAdded,
 }: {
-  /** Given on the page of an address. */
+  /** The contract's address, if the panel is on the page of an address. */
   readonly address?: string
   readonly onAdded?: () => void
 }) {

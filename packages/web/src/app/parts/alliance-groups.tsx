@@ -92,7 +92,7 @@ function Group({ group, view, task }: GroupProps) {
   )
 }
 
-/** It comes into view when the address of the page names the group. */
+/** The heading of a group. It scrolls into view when the URL of the page names the group. */
 function GroupHeading({ group }: Pick<GroupProps, 'group'>) {
   const t = useText()
   const { groups } = useChain()
@@ -100,7 +100,7 @@ function GroupHeading({ group }: Pick<GroupProps, 'group'>) {
   const isAsked = useRoute().args[0] === name
   const heading = useRef<HTMLParagraphElement>(null)
   useEffect(() => {
-    // After the title of the page has taken the focus.
+    // The scrolling waits until the title of the page has taken the focus.
     if (isAsked) queueMicrotask(() => heading.current?.scrollIntoView({ block: 'center' }))
   }, [isAsked])
   return (
@@ -126,7 +126,7 @@ function GroupHeading({ group }: Pick<GroupProps, 'group'>) {
   )
 }
 
-/** Warns before a group starts. Afterwards its chain shows that it has stopped. */
+/** Warns of members that cannot be reached, before a group starts. Afterwards the group's chain shows that it has stopped. */
 function NoConnection({ group, view }: Omit<GroupProps, 'task'>) {
   const t = useText()
   const names = group.chain?.stop === undefined ? unreachableIn(view, group).join(', ') : ''
@@ -315,7 +315,7 @@ function ExtensionFields({ isClosed }: { readonly isClosed: boolean }) {
 
 type Choice = Role | 'writer' | 'witness'
 
-/** Only closed groups have writers and witnesses. */
+/** The roles `writer` and `witness` as choices, for a closed group. Other groups do not have them. */
 const writerIn = (group: Pick<GroupView, 'protection'> | undefined): readonly Choice[] =>
   group?.protection === 'closed' ? ['writer', 'witness'] : []
 
@@ -323,7 +323,7 @@ function RoleField(props: {
   readonly name: string
   readonly label: string
   readonly order: readonly Choice[]
-  /** The choice at the start, if it is not the first one. */
+  /** The role that is selected at first, if it is not the first one in `order`. */
   readonly first?: Choice
 }) {
   const t = useText()

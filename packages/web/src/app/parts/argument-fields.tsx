@@ -10,7 +10,7 @@ import { type Translate, useText } from '../state/language.ts'
 import { Button } from './buttons.tsx'
 import { Field } from './layout.tsx'
 
-/** A longer fixed list would need more fields than a page can show. */
+/** The most items of a fixed-length array that get fields. A longer array would need more fields than a page can show. */
 const FIXED_ITEMS_MAX = 200
 
 interface ArgumentProps {
@@ -59,14 +59,14 @@ function Argument({ parameter, label }: ArgumentProps) {
   )
 }
 
-/** A text can have several lines. Shift and Enter begin one. */
+/** Sends the form when Enter is pressed in a text area. Shift+Enter begins a new line instead. */
 function sendOnEnter(event: TargetedKeyboardEvent<HTMLTextAreaElement>): void {
   if (event.key !== 'Enter' || event.shiftKey || event.isComposing) return
   event.preventDefault()
   event.currentTarget.form?.querySelector<HTMLElement>('[type=submit]')?.click()
 }
 
-/** The browser sends no form while `check` gives a message for this field, and shows that message. */
+/** An input that validates its text. While `check` returns a message, the browser shows that message and does not send the form. */
 export function CheckedInput({
   check,
   ...input
@@ -138,7 +138,7 @@ function expectedOf(t: Translate, type: string): string {
   return size === '' ? t('expectedBytes') : t('expectedDigits', { n: 2 * Number(size) })
 }
 
-/** Characters of an address, a hash, or an amount with 18 decimals. */
+/** The width of an input field in characters, enough for an address, a hash, or an amount with 18 decimals. */
 function sizeOf(type: string): number {
   if (type === 'address') return 44
   return /^u?int/.test(type) && !type.endsWith(']') ? 30 : 66

@@ -20,7 +20,7 @@ type Choice = readonly [value: string, text: string]
 const OUTCOME_TEXTS = { success: 'success', failed: 'failed', refused: 'callRefused' } as const
 type Kind = 'payments' | 'events' | 'transactions'
 
-/** Contracts in the list. Others are reached by the search. */
+/** The most contracts that the menu offers. Others are reached by the search. */
 const CHOICES_MAX = 200
 
 export function AuditForm(props: {
@@ -193,7 +193,10 @@ export function chosenContractOf(choice = ''): { contract: string; asset: string
   return { contract, asset }
 }
 
-/** Names are not unique, so each has the end of its address. All hidden assets share one address. */
+/**
+ * The contracts and tokens that the audit form offers. Names are not unique, so each has the end of its address. All hidden assets share
+ * one address.
+ */
 function useContractChoices(kind: Kind): readonly Choice[] {
   const [t, { client }] = [useText(), useChain()]
   const { value = [] } = useAnswer(async () => {

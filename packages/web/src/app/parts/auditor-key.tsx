@@ -14,7 +14,7 @@ import { Form, type FormValues, InputField } from './form.tsx'
 import { Loading, Panel } from './layout.tsx'
 import { FilePasswordField } from './password-fields.tsx'
 
-/** Unlocks with the keys of the organisation, or locks again. It is absent if the user can do neither. */
+/** A bar that unlocks hidden amounts with the keys of the organisation, or locks them again. It is absent if the user can do neither. */
 export function UnlockBar() {
   const t = useText()
   const { key, setKey } = useUnlock()
@@ -49,7 +49,7 @@ export function UnlockedPayments() {
   )
 }
 
-/** Both ways to unlock, in a group with hidden assets. */
+/** Offers both ways to unlock hidden amounts, the organisation's keys and a key file, in a group with hidden assets. */
 export function AuditorKey() {
   const t = useText()
   const { client, suite } = useChain()
@@ -64,7 +64,7 @@ export function AuditorKey() {
   const load = async (values: FormValues): Promise<void> => {
     const file = { key: (await values.bytes('key')) ?? utf8(''), password: values.text('password') }
     try {
-      // Shows a wrong password here, and not in the list.
+      // The key file is tried at once, so that a wrong password is reported in this form and not in the list of payments.
       await readHidden(
         { client, account },
         { ...file, suite: suite.name, question: { listed: [] } },

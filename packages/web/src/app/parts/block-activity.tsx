@@ -15,7 +15,10 @@ const STRIP = 48
 const MINUTE_MS = 60_000
 const REFRESH_MS = 3000
 
-/** Nodes need some time to read many large blocks, so it begins with those that the page has. */
+/**
+ * Shows figures and a chart of the latest blocks. It begins with `first`, the blocks that the page has, because nodes need time to read
+ * many large blocks.
+ */
 export function BlockActivity({ first }: { readonly first: readonly BlockSummary[] }) {
   const t = useText()
   const chain = useChain()
@@ -45,7 +48,7 @@ function Figures({ blocks }: { readonly blocks: readonly BlockSummary[] }) {
       client.getPendingTxSize(),
       client.getConsensusStatus(),
     ])
-  // Transactions can be pending without a new block.
+  // The figures are also read periodically, because transactions can be pending without a new block.
   const [count, pending, consensus] = useRepeatedAnswer(load, [], REFRESH_MS, [height]).value ?? []
   const leader = blocks[0]?.header.number === 0 ? undefined : blocks[0]?.leader
   return (

@@ -31,7 +31,7 @@ export function TaskButton({
   ...button
 }: ButtonProps & {
   readonly task: { readonly isBusy?: boolean }
-  /** The user must agree to this before `onClick` runs. */
+  /** A question to which the user must agree before `onClick` runs. */
   readonly question?: string
 }) {
   const click = onClick && { onClick: once(onClick, question) }
@@ -43,7 +43,7 @@ export function RowButton(props: {
   readonly text: string
   readonly name?: string
   readonly label?: string
-  /** The user must first agree to this. */
+  /** A question to which the user must agree before the button acts. */
   readonly question?: string
   readonly isDanger?: boolean
   readonly disabled?: boolean

@@ -92,7 +92,7 @@ export function TransactionList({ filter, title, isOptional }: ListProps<Transac
   )
 }
 
-/** The index has no ABIs of the native contracts of extensions. */
+/** The ABI of the native contract at an address, if it is one. The index has no ABIs of the native contracts of extensions. */
 function useNativeAbi(address: string) {
   const contract = useContract(address)
   return contract?.origin === 'native' ? contract.abi : undefined
@@ -216,7 +216,7 @@ function EventName({ event }: { readonly event: IndexedEvent }) {
   return <bdi>{useDecoded(event).event?.slice(0, VALUE_MAX) ?? t('eventWithoutAbi')}</bdi>
 }
 
-/** The page of its transaction shows all arguments of an event. */
+/** The most arguments that a list shows of one event. The page of the event's transaction shows all. */
 const ARGUMENTS_MAX = 16
 
 function EventValues(props: { readonly event: IndexedEvent }) {
@@ -270,7 +270,7 @@ export function Time({ ms }: { readonly ms: number }) {
   return <time dateTime={new Date(ms).toJSON()}>{time(ms)}</time>
 }
 
-/** In whole tokens, with all digits. A hidden asset has its own decimals. */
+/** Shows an amount in whole tokens, with all digits. A hidden asset has its own decimals. */
 export function Amount(props: {
   readonly token: string
   readonly amount: string
@@ -289,7 +289,7 @@ export function Amount(props: {
   )
 }
 
-/** Anybody can choose any symbol, so the end of the address stands beside it. All hidden assets have one address. */
+/** A link to a token. Anybody can choose any symbol, so the end of the address stands beside it. All hidden assets have one address. */
 export function TokenLink({
   address,
   id = null,

@@ -38,7 +38,7 @@ export function Chart(props: {
 }
 
 function optionsFor(element: HTMLElement): UPlot.Options {
-  // Functions, because the colours change with the theme.
+  // The colours are given as functions, because they change with the theme.
   const colour = (name: string) => (): string => getComputedStyle(element).getPropertyValue(name)
   const axis = {
     stroke: colour('--chart-text'),
@@ -67,7 +67,7 @@ function optionsFor(element: HTMLElement): UPlot.Options {
   }
 }
 
-/** With 24 hours, because labels with AM and PM are too wide. */
+/** A label of the time axis. It uses the 24-hour clock, because labels with AM and PM are too wide. */
 function clockText(seconds: number, step: number): string {
   const time = new Date(1000 * seconds)
   return time.toLocaleTimeString([], {

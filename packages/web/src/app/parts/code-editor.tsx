@@ -8,7 +8,7 @@ const NO_PROBLEMS: readonly SourceProblem[] = []
 /** An editor for Solidity, whose code is loaded on first use. Without `onText` it only shows. The tab key leaves it. */
 export function CodeEditor(props: {
   readonly label: string
-  /** At the start. A new `key` shows another text. */
+  /** The text that the editor starts with. To show another text, give the editor a new `key`. */
   readonly text: string
   readonly onText?: (text: string) => void
   readonly problems?: readonly SourceProblem[]

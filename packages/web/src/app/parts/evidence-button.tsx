@@ -9,7 +9,7 @@ import { useText } from '../state/language.ts'
 import { TaskButton } from './buttons.tsx'
 import { Panel } from './layout.tsx'
 
-/** A request has at most 64 KiB. Without its ABI, a call is shown as bytes. */
+/** The longest ABI that is sent with a request for evidence, which has at most 64 KiB. Without its ABI, a call is shown as bytes. */
 const ABI_MAX = 48_000
 
 /** Saves a file that proves a transaction to somebody without a node, and shows how to verify it. */
@@ -21,7 +21,7 @@ export function EvidenceButton({ hash, to }: { readonly hash: string; readonly t
   const [command, setCommand] = useState('')
   const save = () =>
     task.run(async () => {
-      // The server knows all other ABIs.
+      // Only an ABI that this browser keeps is sent along. The server knows all others.
       const own = contract?.origin === 'browser' ? JSON.stringify(contract.abi) : ''
       const abi = own.length > ABI_MAX ? '' : own
       const evidence = await callServer<Evidence>('evidence', { group, hash, abi })

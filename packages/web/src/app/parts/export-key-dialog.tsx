@@ -23,7 +23,7 @@ export function ExportKeyDialog({
       if (secretKey === undefined) return { isGood: false, text: t('wrongPassphrase') }
       const { writeKeyFile } = await import('../state/key-files.ts')
       const bytes = writeKeyFile(secretKey, text('passphrase'), stored.suite, text('format'))
-      // The consoles find an account by this name.
+      // The consoles find an account's key file by this file name.
       const name = `0x${stored.address}.${text('format')}`
       download(new Blob([new Uint8Array(bytes)], { type: 'application/octet-stream' }), name)
       return { isGood: true, text: t('keyExported') }

@@ -6,7 +6,7 @@ import { Field } from './layout.tsx'
 
 /** What the user has typed into a form. */
 export interface FormValues {
-  /** Empty for a missing field. */
+  /** The text of a field; empty for a missing field. */
   readonly text: (name: string) => string
   /** All fields with this name. */
   readonly texts: (name: string) => readonly string[]
@@ -30,7 +30,7 @@ export function Form({
 }: Omit<ComponentProps<'form'>, 'onSubmit'> & {
   readonly class: 'row' | 'stack' | 'search' | 'audit'
   readonly onSend: (values: FormValues) => void | Promise<void>
-  /** The user must first agree to this. */
+  /** Returns a question to which the user must agree before the form is sent. */
   readonly question?: (values: FormValues) => string
 }) {
   const running = useRef<FormValues>(undefined)

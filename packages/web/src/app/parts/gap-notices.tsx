@@ -15,7 +15,7 @@ const TEXTS = {
   behind: 'gapBehind',
 } as const
 
-/** What a list may lack. A kind of a later release has the text of its node. */
+/** Shows what a list of the index may lack. A kind of gap from a later release is shown with the node's own text. */
 export function GapNotices({ gaps }: { readonly gaps: readonly IndexGap[] }) {
   const t = useText()
   if (gaps.length === 0) return null

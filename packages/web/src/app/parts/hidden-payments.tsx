@@ -30,14 +30,14 @@ const PAGE = 100
 
 type Listed = Omit<HiddenEvent, 'isMovement'> & { readonly isMovement?: boolean }
 
-/** Anybody can create an asset whose name looks like another one. */
+/** The name of an asset with unusual characters escaped, because anybody can create an asset whose name looks like another one. */
 const shownName = (asset: string): string =>
   asset.replaceAll(
     /[^!-~\u4000-\u9FFF ]|^ | $/gu,
     (one) => `\\u{${one.codePointAt(0)?.toString(16)}}`,
   )
 
-/** The column of amounts has only money that has changed its owner. */
+/** The detail text of a hidden record. An offer's amount stands here, because the column of amounts has only money that has changed its owner. */
 const detailOf = ({ isMovement, offer, amount, detail = '' }: Listed): string =>
   isMovement === false && offer !== undefined ? `${amount ?? '?'} → ${detail}` : detail
 
@@ -50,7 +50,7 @@ export function HiddenAmount(props: {
   return <Amount token={HIDDEN_ADDRESS} asset={asset} amount={String(units)} />
 }
 
-/** As in the export, but with the decimals of the asset. */
+/** Shows the detail of a hidden record as the export has it, but with the decimals of the asset. */
 function Detail({ record }: { readonly record: Listed }) {
   const { isMovement, offer, asset, amount, detail } = record
   if (isMovement !== false || offer === undefined || amount === undefined)
@@ -62,13 +62,13 @@ function Detail({ record }: { readonly record: Listed }) {
   )
 }
 
-/** For a successful transaction with hidden payments. Nothing for any other. */
+/** The panel of a transaction's hidden payments. It is absent if the transaction has failed or has none. */
 export function HiddenPaymentsOf({ receipt }: { readonly receipt: TransactionReceipt }) {
   const t = useText()
   const { suite } = useChain()
   const { blockNumber, status, to } = receipt
   const logs = receipt.logs.filter(({ address }) => address === HIDDEN_ADDRESS)
-  // Payments of version 1 have no log.
+  // Hidden payments of version 1 have no log, so the input of a direct call is read too.
   const input =
     to === HIDDEN_ADDRESS &&
     equalBytes(receipt.input.subarray(0, 4), selectorOf(HiddenSignature.transfer, suite))
@@ -105,7 +105,7 @@ export function HiddenAssetPanel() {
   )
 }
 
-/** Asks a worker. A key that has read the answer then unlocks all pages. */
+/** Asks a worker to decrypt hidden payments. A key that has read the answer then unlocks all pages. */
 function useHiddenAnswer() {
   const t = useText()
   const { client, suite } = useChain()
@@ -129,7 +129,7 @@ function useHiddenAnswer() {
   return { ...state, ask, clear: () => setState({}) }
 }
 
-/** With a loaded key file, it answers `question` by itself. */
+/** A form that reads hidden payments with a key file. If a key file is loaded already, it answers `question` without the user. */
 function HiddenReader(props: {
   readonly questionOf: (values: FormValues) => HiddenQuestion
   readonly question?: HiddenQuestion
@@ -178,7 +178,7 @@ function HiddenReader(props: {
   )
 }
 
-/** What stands behind an asset. */
+/** Shows which tokens back a hidden asset, and whether they cover it. */
 export function Backing({
   asset,
   backing,

@@ -12,7 +12,10 @@ type Pair = readonly [en: string, zh: string]
 
 const YEAR_DAYS = 365.25
 
-/** A newer agent may use a phrase that this page does not know. Its English sentence then shows everything. */
+/**
+ * The sentence of an inbox item in the user's language. If a newer agent uses a phrase that this page does not know, the agent's English
+ * sentence is shown, which has everything.
+ */
 export function inboxSentence(
   { text, phrases }: Pick<InboxItem, 'text' | 'phrases'>,
   language: Language,
@@ -35,7 +38,7 @@ function phraseText({ name, values }: Phrase, isChinese: boolean): string {
       .split(', ')
       .map((one) => wordOf(EXTENSION_WORDS, one) ?? one)
       .join(isChinese ? '、' : ', ')
-  // The key stays, because the commands and the other members name it.
+  // The key of a setting stays beside its description, because the commands and the other members name it.
   const setting = name === 'SystemConfig.setValueByKey' && wordOf(SETTING_WORDS, key.slice(1, -1))
   if (setting) shown['key'] = isChinese ? `${setting}（${key}）` : `${setting} (${key})`
   return sentenceOf([{ name, values: shown }], isChinese ? PHRASES_ZH : undefined)

@@ -29,10 +29,10 @@ import { GapNotices } from './gap-notices.tsx'
 import { Loading, Panel } from './layout.tsx'
 import { type ItemColumn, ItemTable, Pager } from './table.tsx'
 
-/** One event can have thousands of transfers. */
+/** The most rows that one page shows. One event can have thousands of transfers. */
 const ROWS_MAX = 100
 const STATUS_MS = 2000
-/** A browser holds the whole file in memory. */
+/** The most lines of an export, because a browser holds the whole file in memory. */
 const EXPORT_LINES_MAX = 500_000
 
 interface ListProps<TFilter, T> {
@@ -110,7 +110,10 @@ export function IndexList<TFilter extends PageFilter, T>(props: ListProps<TFilte
   )
 }
 
-/** Fees and hidden balances are no reason to show an empty list on every page. */
+/**
+ * Whether a list has no items and can lack none. Gaps about fees and hidden balances are ignored: they are no reason to show an empty list
+ * on every page.
+ */
 function isSurelyEmpty(pages: Pick<IndexPages<unknown>, 'items' | 'gaps' | 'number' | 'error'>) {
   const { items = [], gaps, number, error } = pages
   const mayLack = gaps.some(({ kind }) => ['undone', 'calls', 'deposits'].includes(kind))
@@ -175,7 +178,7 @@ export function IndexNotice({ isAboutRows = false }: { readonly isAboutRows?: bo
     [client],
     STATUS_MS,
   )
-  // Outside an alliance, the node can be a query server, which has no peers to compare with.
+  // Only the node of an alliance is checked for being out of date. Another one can be a query server, which has no peers to compare with.
   const outdated = useRepeatedAnswer(
     async () => (hasAlliance ? whyOutdated(client, systemTimers) : undefined),
     [client],

@@ -14,7 +14,7 @@ import { ItemTable } from './table.tsx'
 
 const HOURS_DEFAULT = 24
 const HOURS_MAX = 8760
-/** The choices beside a bank, by their texts. */
+/** The kinds of member that can be invited besides a bank, by the name of their text. */
 const STANDINGS: ReadonlyMap<TextName, MemberStanding> = new Map<TextName, MemberStanding>([
   ['inviteParticipant', { memberKind: 'participant' }],
   ['inviteRegulator', { memberKind: 'regulator' }],
@@ -83,7 +83,10 @@ export function InvitationsPanel({ view }: AlliancePartProps) {
   )
 }
 
-/** An organisation that the first group waits for is invited as what it was named, or it would never take part. */
+/**
+ * Creates the invitation that the form describes. An organisation that the first group waits for is invited as the kind that the group
+ * expects, or it would never take part.
+ */
 function createInvitation(view: AllianceView, text: FormValues['text']): Promise<NewInvitation> {
   const [name, role, hours] = [text('name'), text('role'), Number(text('hours'))]
   const expected = view.groups
@@ -101,7 +104,7 @@ function InvitationForm(
 ) {
   const t = useText()
   const { view, task, onSend } = props
-  // Only closed alliances have the kinds beside banks.
+  // Only closed alliances have other kinds of member than banks.
   const hasKinds = view.ledger?.protection === 'closed'
   return (
     <Form class="row" onSend={onSend}>

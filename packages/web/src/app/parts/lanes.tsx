@@ -20,7 +20,7 @@ export function LanesPanel({ number }: { readonly number: number }) {
   const { client } = useChain()
   const [lanes, setLanes] = useState(4)
   const answer = useAnswer(async () => {
-    // Other implementations do not have this method.
+    // Nodes of other implementations do not have `getBlockLanes`, so a refusal is no error.
     const asked = ask(client, declared.getBlockLanes, `0x${number.toString(16)}`)
     return (await unlessRefused(asked)) ?? undefined
   }, [number])

@@ -83,14 +83,14 @@ export function Loading({
   readonly isQuiet?: boolean
 }) {
   const t = useText()
-  // Only operators can use the English details of a lost connection.
+  // A clerk gets a brief text for a lost connection, because only operators can use the English details.
   const isBrief =
     useContext(SessionContext)?.role === 'clerk' && isBcosError(error, 'SDK_NO_CONNECTION')
-  // The frame names this cause once for the whole page.
+  // That the node is silent is not repeated here: the frame around the page says it once.
   if (useIsNodeSilent() && isUnanswered(error))
     return isQuiet ? null : <p class="empty">{t('notKnownNow')}</p>
   if (error !== undefined) {
-    // The words of a browser, such as "Failed to fetch", name no cause.
+    // The browser's own words, such as "Failed to fetch", name no cause, so they are replaced.
     const cause = isUnanswered(error) && !isBcosError(error) ? t('consoleSilent') : messageOf(error)
     return (
       <p class="notice bad" role="alert">

@@ -40,7 +40,7 @@ export function NewKeyForm() {
       return fromUtf8(writeKeyFile(secretKey, passphrase, suite.name, 'pem'))
     })
     const sealed = await sealKey(secretKey, passphrase, { name, address, suite: suite.name })
-    // Another tab may have been faster.
+    // The name is checked again, because another tab may have taken it meanwhile.
     assertFreeName()
     if (!storeKey(sealed)) throw new Error(t('notStored'))
     const isEvident = isShown()

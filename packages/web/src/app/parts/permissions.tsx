@@ -19,7 +19,7 @@ import { Loading, Panel } from './layout.tsx'
 import { AddressLink } from './references.tsx'
 import { ItemTable } from './table.tsx'
 
-/** The vote counts, or has counted before. */
+/** The result codes which say that a vote counts, or has counted before. */
 const VOTE_COUNTED: ReadonlySet<number> = new Set([-54_000, -54_001])
 
 interface Services {
@@ -68,7 +68,7 @@ function useMayGrant(): boolean {
   return useHasRole('administrator') && right === 'vote'
 }
 
-/** A closed group has no committee: its sealers vote. */
+/** Shows and changes the roles and permissions of accounts. A closed group has no committee: its sealers vote. */
 export function PermissionsPanel({ isClosed }: { readonly isClosed: boolean }) {
   const t = useText()
   const { client } = useChain()

@@ -1,6 +1,6 @@
 import { encode } from 'uqr'
 
-/** Readers need an empty border of this many squares. */
+/** The width of the empty border that QR readers need, in squares. */
 const BORDER = 4
 
 export function QrCode({ text, label }: { readonly text: string; readonly label: string }) {

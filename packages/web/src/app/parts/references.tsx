@@ -111,7 +111,7 @@ export function NodeLabel({ nodeId }: { readonly nodeId: string | undefined }) {
   )
 }
 
-/** It is `false` without nodes, so that `Facts` leaves it out. */
+/** The labels of several nodes. Without nodes the result is `false`, so that `Facts` leaves the entry out. */
 export function nodeList(nodeIds: readonly (string | undefined)[]) {
   const labels = nodeIds.map((nodeId) => <NodeLabel key={nodeId} nodeId={nodeId} />)
   return labels.length > 0 && <span class="list">{labels}</span>
@@ -135,7 +135,7 @@ export function useAccountName(address: string): string | undefined {
   return nodeId && t('accountOfNode', { name: nodeName(chain, nodeId) })
 }
 
-/** Browsers offer the clipboard only to pages of this machine and over HTTPS. Elsewhere this button is absent. */
+/** A button that copies a text. Browsers offer the clipboard only to pages of this machine and over HTTPS; elsewhere the button is absent. */
 export function CopyButton(props: {
   readonly label: string
   readonly textOf: () => string

@@ -24,9 +24,9 @@ const LINES_MAX = 8
 
 interface RowProps {
   readonly source: TableSource
-  /** The first is the key field. */
+  /** The columns of the table. The first is the key field. */
   readonly columns: readonly string[]
-  /** `undefined` for a new row. */
+  /** The row to change; `undefined` for a new row. */
   readonly row: ShownRow | undefined
 }
 

@@ -55,7 +55,7 @@ export function RowGrid(props: {
   readonly rows: readonly TableRow[]
   readonly order: RowOrder | undefined
   readonly onOrder: (order: RowOrder) => void
-  /** `undefined` for users who may not change rows. */
+  /** Called when the user wants to change a row; `undefined` for users who may not change rows. */
   readonly onEdit: ((row: ShownRow) => void) | undefined
 }) {
   const t = useText()

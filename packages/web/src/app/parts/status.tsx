@@ -28,7 +28,7 @@ export function OutcomeBadge({ outcome }: { readonly outcome: Outcome }) {
   )
 }
 
-/** The same from its receipt. */
+/** What became of a transaction, according to its receipt. */
 export function StatusBadge({ receipt }: { readonly receipt: ReceiptSummary }) {
   return <OutcomeBadge outcome={outcomeOf(bareHex(receipt.to), receipt)} />
 }

@@ -11,7 +11,7 @@ import { useText } from '../state/language.ts'
 import { readAllRows, type RowChoice, type TableSource } from '../state/table-rows.ts'
 import { TaskButton } from './buttons.tsx'
 
-/** A browser holds the whole file in memory. */
+/** The most rows of an export, because a browser holds the whole file in memory. */
 const ROWS_MAX = 500_000
 
 type Writer = (columns: readonly string[], rows: readonly TableRow[]) => Blob

@@ -5,13 +5,13 @@ import { Button } from './buttons.tsx'
 
 export interface Column {
   readonly title: string
-  /** `number`: aligned to the right. `minor`: hidden on narrow screens. `action`: buttons, whose title is not shown. */
+  /** The style of the column. `number`: aligned to the right. `minor`: hidden on narrow screens. `action`: buttons, whose title is not shown. */
   readonly kind?: 'number' | 'minor' | 'minor number' | 'action' | undefined
 }
 
 export interface Row {
   readonly key: string | number
-  /** A column is left out if all its cells are `false`. */
+  /** The content of the row for each column. A column is left out if all its cells are `false`. */
   readonly cells: readonly ComponentChildren[]
 }
 
@@ -153,7 +153,7 @@ export function usePages<T>(label: string, items: readonly T[], size: number, ha
 export interface Cursors<T> {
   /** Where the shown page starts; `undefined` for the first page. */
   readonly cursor: T | undefined
-  /** Those of all pages up to the shown one, for the way back. */
+  /** The cursors of all pages up to the shown one, for the way back. */
   readonly cursors: readonly T[]
   readonly setCursors: (cursors: readonly T[]) => void
 }

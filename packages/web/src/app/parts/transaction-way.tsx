@@ -32,7 +32,7 @@ export function TransactionWayPanel({ hash }: { readonly hash: string }) {
     return { way: wayOf(times), nodeCount: sealers.length + observers.length }
   }, [groupId, hash])
   const { way, nodeCount = 0 } = value ?? {}
-  // The nodes commit a block one after the other.
+  // The times are read again until all nodes have committed the block, which they do one after the other.
   const isOpen = way?.nodes.some(({ committedMs }) => committedMs === undefined) ?? false
   usePeriodic(async () => (isOpen ? reload() : undefined), REFRESH_MS, [isOpen])
   if (way === undefined || way.nodes.length === 0) return null
@@ -53,7 +53,7 @@ export function TransactionWayPanel({ hash }: { readonly hash: string }) {
   )
 }
 
-/** The cells contain the same values as the picture, which screen readers therefore skip. */
+/** The times of a transaction at each node, with a picture. The cells contain the same values as the picture, which screen readers therefore skip. */
 function WayTable({ way: { nodes, lengthMs } }: { readonly way: Way }) {
   const t = useText()
   const { number } = useFormats()

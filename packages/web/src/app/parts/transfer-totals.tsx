@@ -13,7 +13,7 @@ import { GapNotices } from './gap-notices.tsx'
 import { Loading, Panel } from './layout.tsx'
 import { ItemTable } from './table.tsx'
 
-/** More payments are added up only when the user asks for it, because hidden amounts take long to decrypt. */
+/** The most payments that are added up without the user asking for it, because hidden amounts take long to decrypt. */
 const AT_ONCE_MAX = 1000
 const PAGE = 250
 
@@ -28,7 +28,7 @@ interface Total extends Pick<IndexedTransfer, 'token' | 'asset'> {
   sum: bigint
 }
 
-/** `undefined` if more than `countMax` payments match. */
+/** Adds up the matching payments for each token and asset; `undefined` if more than `countMax` match. */
 async function addUp({ query, filter }: TotalsProps, countMax: number) {
   const [totals, gaps] = [new Map<string, Total>(), new GapList()]
   let [count, block] = [0, 0]

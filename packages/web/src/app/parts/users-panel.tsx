@@ -13,7 +13,7 @@ import { PasswordFields } from './password-fields.tsx'
 import { NewLoginFields, roleOptions, SettingForm } from './settings-parts.tsx'
 import { ItemTable } from './table.tsx'
 
-/** `onDone` runs if the server has made the change. */
+/** Sends a change of a user to the server. `onDone` runs if the server has made the change. */
 type Change = (
   request: Readonly<Record<string, string | undefined>>,
   onDone?: () => void,
@@ -119,7 +119,7 @@ function CompanyUsers() {
   )
 }
 
-/** A menu changes its value with an arrow key, so the choice alone changes nothing. */
+/** The menu for a user's role. A choice takes effect only through the button beside it, because an arrow key already changes the value of a menu. */
 function RoleMenu(props: WebUser & { readonly isBusy: boolean; readonly change: Change }) {
   const t = useText()
   const { name, role, isBusy, change } = props

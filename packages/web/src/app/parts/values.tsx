@@ -43,21 +43,21 @@ interface ValueProps {
   readonly value: DecodedAbiValue
 }
 
-/** An invisible character, which can also reverse the text behind it, is written as its number. */
+/** A value in quotes. An invisible character, which can also reverse the text behind it, is written as its number. */
 const quoted = (value: unknown): string =>
   JSON.stringify(value).replaceAll(
     /[\p{C}\p{Zl}\p{Zp}]/gu,
     (one) => `\\u{${one.codePointAt(0)?.toString(16)}}`,
   )
 
-/** Texts have quotes, so that one cannot look like several values. */
+/** Shows a decoded value. Texts have quotes, so that one text cannot look like several values. */
 export function Value({ parameter = { name: '', type: '' }, value }: ValueProps) {
   const t = useText()
   const [isWhole, setWhole] = useState(false)
   const { type, components = [] } = parameter
   if (typeof value !== 'object') {
     if (type === 'address') return <Party address={String(value)} />
-    // The index does not name the types in a struct.
+    // The index does not name the types in a struct, so a value without a type counts as text unless it is a number or hex.
     const isUnknown =
       type === '' && typeof value === 'string' && !/^(?:-?\d+|0x[\da-f]*)$/.test(value)
     const isText = isUnknown || (type === 'string' && parameter.indexed !== true)
@@ -86,7 +86,7 @@ export function Value({ parameter = { name: '', type: '' }, value }: ValueProps)
 const nameOf = (parameter: AbiParameter | undefined): string =>
   typeof parameter?.name === 'string' ? parameter.name : ''
 
-/** `name: value`, separated by commas. */
+/** Shows decoded values in one line as `name: value`, separated by commas. */
 export function InlineValues({ parameters, values }: Decoded) {
   return (
     <>

@@ -10,7 +10,7 @@ import { LoginPage } from './login.tsx'
 import { SetupPage } from './setup.tsx'
 
 const OK = 200
-/** The pages follow a changed role after this time. The server does at once. */
+/** How often the session is read again, so that the pages follow a changed role. The server applies the change at once. */
 const SESSION_MS = 5000
 
 type Stage =
@@ -42,7 +42,7 @@ export function App({ token }: { readonly token: string | undefined }) {
       if (next.type !== 'open' || JSON.stringify(next.session) !== JSON.stringify(stage.session))
         setStage(next)
     }
-    // The pages report a console that does not answer.
+    // A failed reading of the session is ignored here: the pages report a console that does not answer.
     const timer = setInterval(
       () => document.hidden || void stageOf().then(follow, () => {}),
       SESSION_MS,
@@ -67,7 +67,7 @@ export function App({ token }: { readonly token: string | undefined }) {
   )
 }
 
-/** With the token of a link, it first logs in. */
+/** Asks the server what to show: the login, the setup or the console. With the token of a link, it first logs in. */
 async function stageOf(token?: string): Promise<Stage> {
   const isRefused = token !== undefined && (await askServer('login', { token })).status !== OK
   const offer = await callServer<SessionAnswer>('session')

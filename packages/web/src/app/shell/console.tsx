@@ -23,7 +23,7 @@ import { FreshnessNotice } from './freshness-notice.tsx'
 import { Header } from './header.tsx'
 import { CurrentPage, Navigation, useIsPageOld } from './navigation.tsx'
 
-/** New groups and neighbours appear after this time. */
+/** How often names and the facts of the chain are read again, so that new groups and neighbours appear. */
 const FACTS_MS = 5000
 const ALLIANCE_MS = 3000
 const NO_NODES: ChainFacts['nodes'] = []
@@ -138,7 +138,7 @@ function useFrameState(route: Route, onLoggedOut: () => void) {
   }
 }
 
-/** What the frame goes by until the node has answered. No page that uses the suite is shown before. */
+/** The facts of the chain that the frame assumes until the node has answered. No page that uses the suite is shown before. */
 function assumedFacts(names: Names, { group }: Route): ChainFacts {
   const typed = /^[1-9]\d{0,4}$/.test(group) ? [Number(group)] : []
   const groups = [...new Set([...names.groups.map(({ number }) => number), ...typed])]
@@ -155,7 +155,7 @@ function useAgent<T>(hasAlliance: boolean, ask: () => Promise<T>): Answer<T | un
   return useRepeatedAnswer(async () => (hasAlliance ? ask() : undefined), [], ALLIANCE_MS)
 }
 
-/** The address contains the page, so the link cannot use it. */
+/** Moves the focus to the content. The skip link cannot use the fragment of the URL, because that names the page. */
 function skipToContent(event: Event): void {
   event.preventDefault()
   document.querySelector<HTMLElement>('#content')?.focus()

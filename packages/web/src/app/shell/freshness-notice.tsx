@@ -58,7 +58,7 @@ function isConsoleSilent({ error }: NodeState): boolean {
   return isBcosError(error, 'SDK_NO_CONNECTION') && error.details['url'] === location.host
 }
 
-/** Only the page of problems has the English details of a lost connection. */
+/** Shows why the node is silent. Only the page of problems has the English details of a lost connection; other pages link to it. */
 function Cause({ node }: { readonly node: NodeState }) {
   const t = useText()
   const [{ page }, { role }] = [useRoute(), useSession()]

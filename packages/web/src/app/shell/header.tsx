@@ -29,7 +29,7 @@ export function Header(props: {
   const { setLive, onLanguage, onLogout } = props
   const { groupId, groups, names } = useChain()
   const { account, lock } = useSigner()
-  // The names of links and of company logins have these signs.
+  // Users of a login link or of the company login have no password to change. Their names contain `(` or `:`.
   const hasOwnPassword = /^[^:(]+$/.test(useSession().user)
   return (
     <header class="top">
@@ -132,7 +132,7 @@ function Height() {
   )
 }
 
-/** Follows the system until the user chooses. */
+/** Switches between the light and the dark theme. The theme follows the system until the user chooses. */
 function ThemeButton() {
   const t = useText()
   const [theme, setTheme] = useState(() => readStored('theme', isText) ?? '')

@@ -1,4 +1,4 @@
-/** Strokes on a square of 16, by the title of their page. */
+/** The icons as SVG paths on a square of 16, by the title of their page. */
 const PATHS = {
   overview: 'M2 7.5 8 2l6 5.5V14h-4v-4H6v4H2z',
   desk: 'M1.5 5h13v8.5h-13zM5.5 5V2.5h5V5M1.5 9h13M8 8v2',

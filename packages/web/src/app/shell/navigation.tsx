@@ -33,7 +33,7 @@ interface Page {
   readonly parent?: string
   /** What the node or the user must have for the page to exist. */
   readonly needs?: 'alliance' | 'administrator' | 'operator' | 'read' | 'pay' | 'manage'
-  /** Whether it is also shown before the node has answered. It must then not use `suite`, `height` or `nodes` as facts. */
+  /** Whether the page is also shown before the node has answered. It must then not use `suite`, `height` or `nodes` as facts. */
   readonly worksWithoutNode?: true
 }
 
@@ -158,7 +158,7 @@ export function Navigation({ route }: { readonly route: Route }) {
   const { groupId } = useChain()
   const [isOffered, first, menu] = [useIsOffered(), useFirstPage(), MENUS[useSession().role]]
   const current = pageOf(route.page)?.parent ?? (route.page || first)
-  // Only a phone folds the entries away.
+  // Whether the menu is unfolded. Only a phone folds its entries away.
   const [isOpen, setOpen] = useState(false)
   const hasDocuments = useHasDocuments()
   const approvals = useApprovals()
@@ -216,7 +216,10 @@ export function useIsPageOld(route: Route): boolean {
   return isNodeSilent && pageOf(route.page || first)?.worksWithoutNode !== true
 }
 
-/** `hasFacts`: whether the node has told its height and the facts of the chain. An open page stays when the node falls silent. */
+/**
+ * Shows the page of a route. `hasFacts`: whether the node has told its height and the facts of the chain. An open page stays when the node
+ * falls silent.
+ */
 export function CurrentPage(props: { readonly route: Route; readonly hasFacts: boolean }) {
   const { route, hasFacts } = props
   const t = useText()
@@ -245,7 +248,10 @@ export function CurrentPage(props: { readonly route: Route; readonly hasFacts: b
   )
 }
 
-/** Screen readers read the heading of a new page. One that loads on demand gets it later. Returns what ends the wait. */
+/**
+ * Focuses the heading of a new page, so that screen readers read it. For a page that loads on demand, it waits for the heading. Returns a
+ * function that ends the wait.
+ */
 function focusHeading(): () => void {
   const focus = (): void => {
     const heading = document.querySelector('h1')

@@ -20,7 +20,7 @@ export interface Outcome {
   readonly text: string
   /** Replaces `text` for a user who has left, and so misses what the page itself shows. */
   readonly lateText?: string
-  /** The work has replaced its own form by what shows its success, so nobody has left. */
+  /** Set if the work has replaced its own form by what shows its success. The form's removal then does not mean that the user has left. */
   readonly isEvident?: boolean
   /** After an unknown outcome: sends a replacement with the same nonce. */
   readonly again?: () => Promise<void>
@@ -29,13 +29,13 @@ export interface Outcome {
 export interface Task {
   readonly isBusy: boolean
   readonly outcome: Outcome | undefined
-  /** `work` returns what to show, unless that is only "Done". While one runs, another is not started. */
+  /** Runs `work`, which returns what to show, unless that is only "Done". While one piece of work runs, another is not started. */
   readonly run: (work: () => Promise<Outcome | void>) => Promise<void>
   clear(): void
 }
 
 export interface Action extends Omit<Task, 'run'> {
-  /** Signs with the account of the user. `work` returns what to show. */
+  /** Runs `work` with the account of the user, which signs. `work` returns what to show. */
   run(work: (account: SigningAccount) => Promise<Outcome>): Promise<void>
 }
 
@@ -93,7 +93,7 @@ function useTaskAt(placeOf: () => string): Task {
   }
 }
 
-/** A closed or reloaded tab could not tell the outcome of a transaction, so the browser asks first. */
+/** Runs `work`, and meanwhile makes the browser ask before the tab is closed or reloaded. Such a tab could not tell the outcome of a transaction. */
 async function keepingTab<T>(work: () => Promise<T>): Promise<T> {
   const end = new AbortController()
   addEventListener('beforeunload', (event) => event.preventDefault(), { signal: end.signal })
@@ -107,7 +107,7 @@ async function keepingTab<T>(work: () => Promise<T>): Promise<T> {
 /** A task that the user signs with a key of this browser. */
 export function useAction(): Action {
   const signer = useSigner()
-  // The dialog of the key takes the focus before the task begins.
+  // Where the user has started the action. It is noted early, because the dialog of the key takes the focus before the task begins.
   const place = useRef('')
   const task = useTaskAt(() => place.current)
   const isShown = useIsShown()
@@ -137,7 +137,7 @@ export function useAction(): Action {
         again: () => sendAgain(account.address, raw),
       }
     })
-  /** Long work signs several times, and the key can be removed meanwhile. */
+  /** Wraps an account so that it signs only while its key is stored. Long work signs several times, and the key can be removed meanwhile. */
   const whileStored = (account: SigningAccount): SigningAccount => ({
     ...account,
     sign: async (fields) => {
@@ -163,7 +163,8 @@ export function useAction(): Action {
       if (account === undefined || !isShown()) return
       await task.run(() =>
         keepingTab(async () => {
-          // After a failure the chain decides and gives its reason. Another member may have registered the account.
+          // If the registration fails, the work goes on: the chain decides and gives its reason. Another member may have registered the
+          // account.
           if (hasAlliance) await register(whileStored(account)).catch(() => {})
           return settled(account, work(whileStored(mayVote ? withAgentVotes(account) : account)))
         }),
@@ -172,7 +173,7 @@ export function useAction(): Action {
   }
 }
 
-/** Only native contracts count votes, and no vote is longer than this. */
+/** What a vote can look like: only native contracts count votes, and no vote is longer than `VOTE_BYTES_MAX`. */
 const NATIVE = /^0{36}/
 const VOTE_BYTES_MAX = 8192
 
@@ -181,7 +182,10 @@ function unlessAwaitingApproval(error: unknown): undefined {
   return undefined
 }
 
-/** The agent signs the votes of an account that has none. If it does not answer, the chain gives its reason. */
+/**
+ * Wraps an account without a vote of its own, so that the agent signs its votes. If the agent does not answer, the account signs, and the
+ * chain gives its reason.
+ */
 function withAgentVotes(account: SigningAccount): SigningAccount {
   return {
     ...account,
@@ -221,7 +225,7 @@ function OutcomeParts({ outcome }: Pick<Task, 'outcome'>) {
   )
 }
 
-/** A place that screen readers read when something appears in it. */
+/** Shows the outcome of an action, in a live region that screen readers read when something appears in it. */
 export function OutcomeText({ action }: { readonly action: Pick<Task, 'isBusy' | 'outcome'> }) {
   const t = useText()
   const { isBusy, outcome } = action

@@ -4,7 +4,7 @@
  */
 import { halfWidth } from '@bcos-ts/common/internal'
 
-/** More zeros than these are not filled in. */
+/** The most decimals to which an amount is padded with zeros. An asset with more decimals gets no padding. */
 const PADDED_MAX = 4
 const AMOUNT = /^(\d+|[1-9]\d{0,2}([, '’])\d{3}(?:\2\d{3})*)(?:\.(\d+))?$/
 
@@ -20,7 +20,7 @@ export type TypedAmount =
   | { readonly amount: string }
   | { readonly problem: 'amountUnreadable' | 'amountSeparators' | 'amountPoint' | 'amountDecimals' }
 
-/** It never rounds, and never guesses what a comma or a point means. */
+/** Parses an amount that a user has typed. It never rounds, and never guesses what a comma or a point means. */
 export function readAmount(typed: string, decimals: number): TypedAmount {
   const text = halfWidth(typed).replaceAll('。', '.').replaceAll(/\s/g, ' ').trim()
   const [, whole, , given = ''] = AMOUNT.exec(text) ?? []
@@ -49,7 +49,7 @@ export function sumOf(amounts: readonly string[]): string {
   return units < 0n ? `-${text}` : text
 }
 
-/** `less` has no sign. */
+/** The exact difference of two decimal texts. `less` must have no sign. */
 export const differenceOf = (amount: string, less: string): string => sumOf([amount, `-${less}`])
 
 /** The sum of the items of each key, with the first of them. */

@@ -17,20 +17,20 @@ export function listOf(
   return { item: { ...parameter, name: '', type }, length: length ? Number(length) : undefined }
 }
 
-/** A list of numbers, addresses or bytes has one field for all, because no separator can be part of an item. */
+/** Whether a type is a number, an address or bytes. A list of those has one field for all items, because no separator can be part of an item. */
 export const isWord = ({ type }: AbiParameter): boolean => !/^(?:string|tuple)|\]$/.test(type)
 
 const isBracketed = (text: string): boolean => /^\[[^]*\]$/.test(text)
 const normalised = (text: string): string => halfWidth(text).trim()
 
-/** Items are separated by blanks, commas or semicolons. A list of JSON fits too. */
+/** Splits a typed list into its items, which are separated by blanks, commas or semicolons. A JSON array fits too. */
 function wordsOf(typed: string): readonly string[] {
   const text = normalised(typed)
   const words = (isBracketed(text) ? text.slice(1, -1) : text).match(/[^\s,;、]+/g) ?? []
   return words.map((word) => word.replace(/^"(.*)"$/, '$1'))
 }
 
-/** `texts` are those of all fields, in their order. No number passes through a floating-point value. */
+/** The arguments of a function, from the `texts` of all fields in their order. No number passes through a floating-point value. */
 export function argumentsOf(
   inputs: readonly AbiParameter[],
   texts: readonly string[],
@@ -72,13 +72,19 @@ export function problemOf(parameter: AbiParameter, typed: string): ArgumentProbl
   return length === undefined || length === words.length ? undefined : { kind: 'length', length }
 }
 
-/** `[1,250]` and `1 250` are two items, but `[1,000]` and `1 000` are not: no item is written as `000`. */
+/**
+ * Whether a typed list may contain separators of thousands. `[1,250]` and `1 250` are two items, but `[1,000]` and `1 000` are not: no item
+ * is written as `000`.
+ */
 function mayHaveThousands(text: string): boolean {
   if (/(?<![\da-fx])\d{1,3}[,\s]0\d\d(?![\da-fx])/i.test(text)) return true
   return !isBracketed(text) && /(?<![\da-fx])\d{1,3},\d{3}(?![\da-fx])/i.test(text)
 }
 
-/** The SDK decides, so the form refuses what it would refuse, also an address with a wrong checksum. */
+/**
+ * Whether a text is a value of the parameter's type. The SDK decides, so the form refuses what the SDK would, also an address with a wrong
+ * checksum.
+ */
 function fits(input: AbiParameter, text: string): boolean {
   try {
     encodeInput([{ type: 'function', name: 'f', inputs: [input] }], 'f', [text], standardSuite)

@@ -10,7 +10,7 @@ export interface BlockSummary {
 }
 
 const KEPT_MAX = 1000
-/** Blocks do not change. Parts of a page that ask for the same block at the same time share the request. */
+/** The cache of block summaries: blocks do not change. Parts of a page that ask for the same block at the same time share the request. */
 const known = new LruMap<string, Promise<BlockSummary>>(KEPT_MAX)
 const NO_RECEIPTS = -40_099
 
@@ -49,7 +49,7 @@ async function askForBlock(client: Chain['client'], number: number): Promise<Blo
 
 export interface ReceiptPage {
   readonly receipts: readonly ReceiptSummary[]
-  /** Of the whole block. */
+  /** The number of receipts in the whole block. */
   readonly count: number
 }
 
@@ -62,7 +62,7 @@ export async function loadReceipts(
     const answer = await client.getBatchReceiptsByBlockNumberAndRange(number, range)
     return { receipts: answer.receipts, count: answer.receiptCount }
   } catch (error) {
-    // Nodes answer so for a block without transactions.
+    // Nodes answer with the error `NO_RECEIPTS` for a block without transactions.
     const isEmpty = isBcosError(error, 'SDK_RPC_ERROR') && error.details['rpcCode'] === NO_RECEIPTS
     if (isEmpty) return { receipts: [], count: 0 }
     throw error

@@ -10,7 +10,7 @@ import type { Answer } from './use-answer.ts'
 
 /** The chain behind the console, and the selected group. */
 export interface Chain extends ChainFacts {
-  /** Of the selected group. */
+  /** The client of the selected group. */
   readonly client: Client
   readonly groupId: number
   /** Newest block. Changes while the pages are live. A page that works without the node can get -1, and no `nodes`. */
@@ -19,7 +19,7 @@ export interface Chain extends ChainFacts {
   readonly areNodesOld: boolean
   /** Whether the node belongs to an organisation in an alliance. */
   readonly hasAlliance: boolean
-  /** What its agent says. */
+  /** What the organisation's agent says about the alliance. */
   readonly allianceView: Answer<AllianceView | undefined>
   readonly inbox: Answer<Inbox | undefined>
   readonly names: Names
@@ -96,7 +96,7 @@ export function nodeOfAccount({ nodes, names, suite }: Chain, address: string): 
   })
 }
 
-/** What an account that is no node sends to the address of heartbeats is shown as it is. */
+/** Whether a transaction is the heartbeat of a node. What another account sends to the address of heartbeats is shown as it is. */
 export function isHeartbeat(chain: Chain, from: string, to: string): boolean {
   return to === `0x${HEARTBEAT_ADDRESS}` && nodeOfAccount(chain, from) !== undefined
 }

@@ -29,7 +29,10 @@ function useRead(): (signature: string, ...values: readonly string[]) => Promise
   }
 }
 
-/** The value is `null` for a group that is not closed: it has no such contract. */
+/**
+ * Reads the description of the selected closed group. The value is `null` for a group that is not closed, which lacks the contract that
+ * describes it.
+ */
 export function useClosedGroup(): Answer<ClosedGroup | null> {
   const read = useRead()
   const load = async (): Promise<ClosedGroup | null> => {
@@ -43,7 +46,7 @@ export function useClosedGroup(): Answer<ClosedGroup | null> {
   return useRepeatedAnswer(load, [], REFRESH_MS)
 }
 
-/** A right counts only while the member that has given it has that right itself. */
+/** The right of an account in a closed group. A right counts only while the member that has given it has that right itself. */
 export function useAccountRight(group: ClosedGroup, address: string): AccountRight | undefined {
   const read = useRead()
   const { value: rights } = useAnswer(() => read('rightsOf(address)', address), [address], [group])

@@ -7,7 +7,7 @@ import { changeStoredList, isText, readStoredList } from './storage.ts'
 
 const DEGREES = 360
 const FIRST_HUE = 185
-/** Colours that follow each other are far apart. */
+/** The step in hue between two members, in degrees. With it, colours that follow each other are far apart. */
 const GOLDEN_ANGLE = 137.5
 const KEPT_MAX = 500
 
@@ -25,7 +25,7 @@ export function memberColour(name: string): string {
   return `hsl(${hue} 55% ${[42, 52, 62][place % 3]}%)`
 }
 
-/** All nodes of an organisation have its colour. */
+/** The colour of a node. All nodes of an organisation have the organisation's colour. */
 export function nodeColour(chain: Pick<Chain, 'names'>, nodeId: string): string {
   return memberColour(ownerOfNode(chain, nodeId)?.name || nodeId)
 }

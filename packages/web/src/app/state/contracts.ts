@@ -20,9 +20,9 @@ const KNOWN_MS = 60_000
 const CACHED_MAX = 2000
 
 export interface KnownContract {
-  /** `0x` and 40 digits. */
+  /** The contract's address: `0x` and 40 digits. */
   readonly address: string
-  /** A token that nobody has registered has none. Anybody can choose any name. */
+  /** The contract's name. A token that nobody has registered has none. Anybody can choose any name. */
   readonly name: string | undefined
   readonly abi: AnyAbi
   /** Where the name and the ABI come from. */
@@ -75,12 +75,12 @@ export function useContract(
   return contractAt(chain, address)
 }
 
-/** Tables, rows and conditions have an address while their block runs. Returns its number from 1 on; 0 for other addresses. */
+/** The number, from 1 on, of the table, row or condition object that has this address while its block runs; 0 for other addresses. */
 export function objectNumber(address: string): number {
   return OBJECT.test(address) ? Number(address) - FIRST_OBJECT : 0
 }
 
-/** Asks again, such as after a registration. */
+/** Looks the contract at an address up again, such as after a registration. */
 export async function refreshContract(
   chain: Chain,
   address: string,
@@ -101,7 +101,7 @@ export async function refreshContract(
   for (const listener of entry.listeners) listener()
 }
 
-/** The same for a page that would else say that nothing is known about the contract. Throws when the request fails. */
+/** Like `refreshContract`, but throws when the request fails. It is for a page that would otherwise say that nothing is known about the contract. */
 export async function loadContract(chain: Chain, address: string): Promise<void> {
   await refreshContract(chain, address)
   const { failure } = entryOf(chain, address)
@@ -111,7 +111,7 @@ export async function loadContract(chain: Chain, address: string): Promise<void>
 function contractAt(chain: Chain, address: string): KnownContract | undefined {
   const { found } = entryOf(chain, address)
   if (found?.origin === 'native' || found?.registration?.isByDeployer === true) return found
-  // The user's own choice counts more than that of a stranger.
+  // A name and ABI that this browser keeps win over published ones: the user's own choice counts more than that of a stranger.
   const kept = keptContracts(chain).find((one) => one.address === address)
   return kept === undefined ? found : { ...found, ...kept, origin: 'browser' }
 }
@@ -123,7 +123,7 @@ async function lookUp(client: Client, address: string): Promise<KnownContract | 
   const ofProxy = known.proxy?.abi ?? []
   const abi = ofProxy.length > 0 ? ofProxy : known.abi
   const standard = token?.standard
-  // The CNS accepts any address, so a member could give a name to the account of another.
+  // A registration counts only for a contract: the CNS accepts any address, so a member could give a name to the account of another.
   const isContract = async () => creation !== null || (await client.getCode(address)).length > 0
   if (registration !== null && abi !== null && (await isContract())) {
     return { address, name: registration.name, abi, origin: 'registered', registration }

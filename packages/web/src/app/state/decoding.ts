@@ -26,7 +26,7 @@ export interface Decoded {
 
 export interface DecodedItem extends Decoded {
   readonly item: AbiItem
-  /** Only the signature of a standard fits. The contract may mean something else by it. */
+  /** Whether the decoding rests only on the signature of a standard. The contract may mean something else by it. */
   readonly isGuess: boolean
 }
 
@@ -74,7 +74,7 @@ export function decodeLog(
 ): DecodedItem | undefined {
   const [, ...indexed] = log.topics
   return firstOf(abi ?? [], 'event', (item) => {
-    // `Transfer` of ERC-20 and of ERC-721 differ only in this number.
+    // `Transfer` of ERC-20 and of ERC-721 differ only in the number of indexed parameters.
     const count = item.inputs?.filter((one) => one.indexed === true).length ?? 0
     if (count !== indexed.length) return undefined
     return decodeEvent([item], log, suite)?.values.map(({ value }) => value)
@@ -86,7 +86,7 @@ export function functionName(
   selector: string | null,
   suite: CryptoSuite,
 ): string | undefined {
-  // Nodes handle this call themselves, so no ABI has it.
+  // Nodes handle the call that enables an extension themselves, so no ABI has it.
   if (abi !== undefined && selector === to0x(selectorOf(ENABLE_EXTENSION, suite))) return 'enable'
   return abi?.find(
     (item) => item.type === 'function' && to0x(selectorOf(signatureOf(item), suite)) === selector,

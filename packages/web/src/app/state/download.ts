@@ -5,6 +5,6 @@ export function download(content: Blob, name: string): void {
   link.href = url
   link.download = name
   link.click()
-  // The browser has started to read it after this turn.
+  // The URL is revoked later, because the browser has started to read it only after this turn of the event loop.
   setTimeout(() => URL.revokeObjectURL(url), 60_000)
 }

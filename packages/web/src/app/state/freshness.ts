@@ -21,7 +21,7 @@ export function useIsNodeSilent(): boolean {
   return isSilent(useContext(NodeStateContext))
 }
 
-/** The time of an old value, or that a failure has left none. */
+/** What shown data lack: the time of an old value, or `unknown` if a failure has left no value. */
 export type Lack = number | 'unknown'
 
 /** What the shown parts lack together. */
@@ -34,7 +34,7 @@ export interface Lacks {
 const lacks = new Map<object, Lack>()
 const listeners = new Set<() => void>()
 
-/** `undefined` withdraws the report of a source. */
+/** Reports that the data of a source are old or unknown. `undefined` withdraws the source's report. */
 export function reportLack(source: object, lack: Lack | undefined): void {
   if (lacks.get(source) === lack) return
   if (lack === undefined) lacks.delete(source)

@@ -1,7 +1,7 @@
 import { useChain } from './chain.ts'
 import { useAnswer } from './use-answer.ts'
 
-/** An extension stays on, so later pages need not wait for the answer. */
+/** The clients whose group is known to have the extension `documents`. An extension stays on, so later pages need not wait for the answer. */
 const known = new WeakSet<object>()
 
 /** Whether the selected group has the extension `documents`. */

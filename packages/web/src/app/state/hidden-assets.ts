@@ -21,7 +21,10 @@ function useHiddenContract(): NativeContract {
   return useMemo(() => new NativeContract({ client, account }, HIDDEN_ADDRESS.slice(2)), [client])
 }
 
-/** Asks once for each asset of the group. The answer is `undefined` if its contract is frozen. */
+/**
+ * Returns a function that reads the decimals of a hidden asset, once for each asset of the group. It gives `undefined` if the asset's
+ * contract is frozen.
+ */
 export function useDecimalsReader(): (asset: string) => Promise<number | undefined> {
   const contract = useHiddenContract()
   return (asset) => {
@@ -36,7 +39,7 @@ export function useDecimalsReader(): (asset: string) => Promise<number | undefin
   }
 }
 
-/** `undefined` until the node has answered, and without an asset. */
+/** The decimals of a hidden asset; `undefined` until the node has answered, and without an asset. */
 export function useHiddenDecimals(asset: string | undefined) {
   const read = useDecimalsReader()
   const load = async (name: string) => {
@@ -68,6 +71,6 @@ export function useOpenOffers(): number | undefined {
     return sum
   }
   const { value, error } = useRepeatedAnswer(count, [client], OFFERS_MS)
-  // Other panels of the page say that the index is missing.
+  // Without an index the count is 0. Other panels of the page say that the index is missing.
   return isUnknownMethod(error) ? 0 : value
 }

@@ -14,13 +14,13 @@ const PAGE_ITEMS = 25
 export type Query<TFilter, T> = (filter?: TFilter) => Promise<IndexPage<T>>
 
 export interface IndexPages<T> {
-  /** `undefined` before the first answer. */
+  /** The items of the shown page; `undefined` before the first answer. */
   readonly items: readonly T[] | undefined
   readonly gaps: readonly IndexGap[]
   readonly error: unknown
   /** Whether the page is not full yet, and the search goes on. */
   readonly isSearching: boolean
-  /** From 1. */
+  /** The number of the shown page, from 1. */
   readonly number: number
   readonly hasNext: boolean
   readonly move: (step: -1 | 1) => void
@@ -29,11 +29,11 @@ export interface IndexPages<T> {
 interface Found<T> {
   readonly items: readonly T[]
   readonly gaps: readonly IndexGap[]
-  /** Absent while the search goes on. */
+  /** The cursor of the next page; `null` at the end of the list, and absent while the search goes on. */
   readonly next?: string | null
 }
 
-/** The first page follows new blocks. The filter must stay the same while the component is shown. */
+/** Reads a list of the index page by page. The first page follows new blocks. The filter must stay the same while the component is shown. */
 export function useIndexPages<TFilter extends PageFilter, T>(
   query: Query<TFilter, T>,
   filter: NoInfer<TFilter>,
@@ -79,7 +79,7 @@ export function useIndexPages<TFilter extends PageFilter, T>(
 
 const audits = new WeakMap<Client, Audit>()
 
-/** Keeps what the tokens of a group say about themselves. */
+/** The one `Audit` of a client, which keeps what the tokens of its group say about themselves. */
 export function auditOf(client: Client): Audit {
   const audit = audits.get(client) ?? new Audit(client)
   audits.set(client, audit)

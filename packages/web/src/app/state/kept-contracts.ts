@@ -10,7 +10,7 @@ import { changeStoredList, readStoredList, useStored, watchStored } from './stor
 const KEPT_MAX = 200
 
 export interface KeptContract {
-  /** `0x` and 40 digits. */
+  /** The contract's address: `0x` and 40 digits. */
   readonly address: string
   readonly name: string
   readonly abi: AnyAbi
@@ -22,11 +22,11 @@ function placeOf({ groupId, version }: ChainKey): string {
   return `contracts:${version.chainId}:${groupId}`
 }
 
-/** Lists ask for every row, and reading the storage is slow. */
+/** A cache of the stored contracts. Lists ask for them in every row, and reading the browser's storage is slow. */
 const read = new Map<string, readonly KeptContract[]>()
 watchStored('contracts:', () => read.clear())
 
-/** Newest first. */
+/** The contracts that this browser keeps for a group, newest first. */
 export function keptContracts(place: ChainKey): readonly KeptContract[] {
   const name = placeOf(place)
   const known = read.get(name) ?? readStoredList(name, isContract)
@@ -34,12 +34,12 @@ export function keptContracts(place: ChainKey): readonly KeptContract[] {
   return known
 }
 
-/** Follows the changes of all tabs. */
+/** The contracts that this browser keeps for a group. The result follows the changes of all tabs. */
 export function useKeptContracts(place: ChainKey): readonly KeptContract[] {
   return useStored(placeOf(place), () => keptContracts(place))
 }
 
-/** Without `contract`, it only removes the address. */
+/** Replaces the contract that is kept for an address. Without `contract`, it only removes the address. */
 function replace(place: ChainKey, address: string, contract?: KeptContract): void {
   const change = (before: readonly KeptContract[]): readonly KeptContract[] =>
     [contract ?? [], before.filter((one) => one.address !== address)].flat().slice(0, KEPT_MAX)

@@ -35,7 +35,7 @@ export const secondOf = ({ kind, terms, path, body, upload, confirmedMs }: Order
   firstMs: confirmedMs,
 })
 
-/** Each order is an entry of its own, so two tabs cannot overwrite each other. */
+/** The confirmed orders in the browser's storage. Each order is an entry of its own, so two tabs cannot overwrite each other. */
 export class KeptOrders {
   readonly prefix: string
 
@@ -57,29 +57,29 @@ export class KeptOrders {
       .at(-1)
   }
 
-  /** A user who enters an unsettled request again gets its key, and so cannot pay twice. */
+  /** Makes the order of a draft. A user who enters an unsettled request again gets that request's idempotency key, and so cannot pay twice. */
   orderFor(draft: Draft): Order {
     const order = { ...draft, key: newKey() }
     const twin = this.twinOf(order)
     return twin === undefined ? order : enteredAgain(twin, draft)
   }
 
-  /** Returns `false` if the browser keeps nothing. */
+  /** Stores an order. Returns `false` if the browser keeps nothing. */
   keep(order: Order): boolean {
-    // A decision cannot count twice, and the list of operations shows whether it has arrived.
+    // A decision is not stored: it cannot count twice, and the list of operations shows whether it has arrived.
     if (order.decision !== undefined) return true
     const upload = order.upload && { ...order.upload, file: undefined }
     return store(this.prefix + order.key, { ...order, upload, isEnteredAgain: undefined })
   }
 
-  /** It stays if another tab has confirmed it again since, because that attempt has its own outcome. */
+  /** Removes a stored order. It stays if another tab has confirmed it again since, because that attempt has its own outcome. */
   drop({ key, confirmedMs }: Order): void {
     const name = this.prefix + key
     if (readStored(name, isOrder)?.confirmedMs === confirmedMs) forget(name)
   }
 }
 
-/** Follows the changes of all tabs. */
+/** The kept orders. The result follows the changes of all tabs. */
 export function useOrdersOf(kept: KeptOrders): readonly Order[] {
   return useStored(kept.prefix, () => kept.all())
 }

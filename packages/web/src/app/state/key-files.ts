@@ -33,7 +33,7 @@ export function writeKeyFile(
     : utf8(privateKeyToEncryptedPem(key, password))
 }
 
-/** Viewing keys have the same curve in both suites. */
+/** A new viewing key as a PEM file. Viewing keys have the same curve in both suites. */
 export function newViewingKeyFile(): string {
   return privateKeyToPem(generateAccountKey('secp256k1'))
 }

@@ -13,7 +13,7 @@ const NONCE_BYTES = 12
 
 export interface StoredKey {
   readonly name: string
-  /** 40 digits. */
+  /** The address of the key's account: 40 digits. */
   readonly address: string
   readonly suite: SuiteName
   readonly rounds: number
@@ -22,14 +22,14 @@ export interface StoredKey {
   readonly sealed: string
 }
 
-/** Browsers have encryption only for pages of this machine and over HTTPS. */
+/** Whether this browser can store keys. Browsers have encryption only for pages of this machine and over HTTPS. */
 export const canKeepKeys: boolean = globalThis.isSecureContext
 
 export function storedKeys(suite: SuiteName): readonly StoredKey[] {
   return allKeys().filter((key) => key.suite === suite)
 }
 
-/** Follows the changes of all tabs. */
+/** The keys that this browser stores for a suite. The result follows the changes of all tabs. */
 export function useStoredKeys(suite: SuiteName): readonly StoredKey[] {
   return useStored(STORED, allKeys).filter((key) => key.suite === suite)
 }
@@ -64,7 +64,7 @@ export async function sealKey(
   }
 }
 
-/** `undefined` for a wrong passphrase. */
+/** Decrypts a stored key; `undefined` for a wrong passphrase. */
 export async function openKey(
   stored: StoredKey,
   passphrase: string,

@@ -9,7 +9,7 @@ export type LaneSegment = NonNullable<ResultOf<typeof getBlockLanes>>[number]
 
 export interface LaneBar {
   readonly lane: number
-  /** Position and length in transactions. */
+  /** Where the bar starts in its lane. Position and length are counted in transactions. */
   readonly at: number
   readonly length: number
   /** Position in the block of the first transaction. */
@@ -23,7 +23,7 @@ export interface LanePicture {
   readonly unitCount: number
 }
 
-/** With more units, a lane shows those that follow each other as one bar. */
+/** The most units that are drawn as separate bars. With more, a lane shows units that follow each other as one bar. */
 const BARS_MAX = 600
 
 export function pictureOf(segments: readonly LaneSegment[], lanes: number): LanePicture {

@@ -12,18 +12,18 @@ interface LateOutcome {
   /** What the user has started. */
   readonly subject: string
   readonly content: ComponentChildren
-  /** Runs when the user closes it. */
+  /** Runs when the user closes the shown outcome. */
   readonly onSeen?: () => void
 }
 
-/** They outlast a new login, which a restart of the console asks for, but only their user sees them. */
+/** The late outcomes, by id. They outlast a new login, which a restart of the console asks for, but only their user sees them. */
 const outcomes = new Map<string, LateOutcome & { readonly user: string | undefined }>()
 const changes = new EventTarget()
 const announce = (): void => void changes.dispatchEvent(new Event('change'))
 
 const useUser = (): string | undefined => useContext(SessionContext)?.user
 
-/** Returns what shows an outcome. It replaces an earlier one with the same `id`. */
+/** Returns a function that shows a late outcome. That outcome replaces an earlier one with the same `id`. */
 export function useShowLate(): (id: string, outcome: LateOutcome) => void {
   const user = useUser()
   return (id, outcome) => {
@@ -47,7 +47,7 @@ export function useLateOutcomes(): ReadonlyMap<string, LateOutcome> {
   return new Map([...outcomes].filter(([, one]) => one.user === user))
 }
 
-/** Returns what tells whether the component is still on the page. */
+/** Returns a function that tells whether the component is still on the page. */
 export function useIsShown(): () => boolean {
   const isShown = useRef(true)
   useLayoutEffect(() => () => void (isShown.current = false), [])

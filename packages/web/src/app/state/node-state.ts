@@ -5,7 +5,7 @@ import type { NodeState } from './freshness.ts'
 import { usePeriodic } from './use-answer.ts'
 
 const POLL_MS = 1000
-/** A frozen node accepts a request, and never answers it. */
+/** After this time without an answer, the node counts as late. A frozen node accepts a request, and never answers it. */
 const LATE_MS = 4000
 
 /** The newest block of a group, -1 before it is known, and whether the node answers. */

@@ -1,4 +1,7 @@
-/** The result of a reading that fails for reasons outside this program, such as data that anybody can have written. */
+/**
+ * The result of `read`, or `undefined` if it throws. It is for readings that fail for reasons outside this program, such as data that
+ * anybody can have written.
+ */
 export function orNothing<T>(read: () => T): T | undefined {
   try {
     return read()

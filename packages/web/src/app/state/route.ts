@@ -3,7 +3,7 @@ import { orNothing } from './or-nothing.ts'
 
 /** A place in the console: `#/1/block/42`. */
 export interface Route {
-  /** As typed; empty for the group that opens first. */
+  /** The group as typed in the URL; empty for the group that opens first. */
   readonly group: string
   readonly page: string
   readonly args: readonly string[]

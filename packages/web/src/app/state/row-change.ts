@@ -24,14 +24,14 @@ type StoredValues = Readonly<Record<ByteText, ByteText>>
 /** A row on a page. */
 export interface ShownRow {
   readonly values: TableRow
-  /** How many rows before it look the same. */
+  /** How many rows before this one look the same. */
   readonly twin: number
 }
 
 /** A row as the chain has it now. */
 export interface FoundRow {
   readonly values: StoredValues
-  /** Rows that look like it, itself included. */
+  /** The number of rows that look like this one, itself included. */
   readonly equalRows: number
   readonly condition: object
 }
@@ -40,7 +40,7 @@ export function looksEqual(a: TableRow, b: TableRow): boolean {
   return [...Object.keys(a), ...Object.keys(b)].every((name) => a[name] === b[name])
 }
 
-/** `undefined` when the table has no such row any more. */
+/** Finds a shown row on the chain; `undefined` when the table has no such row any more. */
 export async function findRow(source: TableSource, shown: ShownRow): Promise<FoundRow | undefined> {
   const { client, reader, keyField } = source
   const data = callOf(source, 'select', [utf8ToText(shown.values[keyField] ?? ''), '{}'])
@@ -51,7 +51,7 @@ export async function findRow(source: TableSource, shown: ShownRow): Promise<Fou
   const equal = rows.filter((row) => looksEqual(decoded(row), userValues(shown.values)))
   const values = equal[shown.twin] ?? equal.at(-1)
   if (values === undefined) return undefined
-  // The contract ignores conditions on other names.
+  // Only ordinary fields are compared, because the contract ignores conditions on other names.
   const compared = Object.entries(values).filter(([name]) => isOrdinaryField(name))
   const matching = rows.filter((row) => compared.every(([name, value]) => row[name] === value))
   const condition = Object.fromEntries(compared.map(([name, eq]) => [name, { eq }]))
@@ -81,7 +81,7 @@ export async function changeRow(
   return { code, message: resultCodeMessage(code) }
 }
 
-/** The ABI encodes `string` like `bytes`. */
+/** Encodes a call whose string arguments need not be UTF-8. They are passed as `bytes`, which the ABI encodes like `string`. */
 function callOf(
   { name, reader }: TableSource,
   method: string,
@@ -104,7 +104,7 @@ function decoded(row: StoredValues): TableRow {
   )
 }
 
-/** Some nodes add columns of their own, such as `_id_`. */
+/** A row without the columns that some nodes add of their own, such as `_id_`. */
 function userValues(row: TableRow): TableRow {
   return Object.fromEntries(Object.entries(row).filter(([name]) => !/^_.*_$/.test(name)))
 }
@@ -112,7 +112,7 @@ function userValues(row: TableRow): TableRow {
 /** A value in a text field. */
 export interface EditedValue {
   readonly text: string
-  /** A field cannot hold a carriage return, other control characters or invalid UTF-8. They are then written `\x0d`. */
+  /** Whether the text has escapes such as `\x0d`. A field cannot hold a carriage return, other control characters or invalid UTF-8. */
   readonly isEscaped: boolean
 }
 

@@ -15,7 +15,7 @@ import { linkTo } from './route.ts'
 const NUMBER = /^\d{1,10}$/
 const HASH = /^(?:0x)?[0-9a-f]{64}$/i
 const ADDRESS = /^(?:0x)?[0-9a-f]{40}$/i
-/** Results of each kind in each group. */
+/** The most search results of each kind in each group. */
 const RESULTS_MAX = 20
 const TOKENS_MAX = 200
 
@@ -27,7 +27,7 @@ export interface Found {
   readonly address?: string
 }
 
-/** The selected group comes first. A number is a block of the selected group, if it has one. */
+/** Searches all groups for a text, the selected group first. A number means a block of the selected group, if that has such a block. */
 export async function searchAll(typed: string, chain: Chain): Promise<readonly Found[]> {
   const text = typed.normalize('NFKC').trim()
   const { groupId, groups, height } = chain

@@ -8,9 +8,9 @@ import { type Answer, useRepeatedAnswer } from './use-answer.ts'
 
 const REFRESH_MS = 3000
 const APPROVALS_MS = 5000
-/** Without a new block, only one of so many turns asks the service. */
+/** Without a new block, only one in this many periodic renewals asks the service. */
 const IDLE_TURNS = 4
-/** These change without a block. */
+/** The paths of the service whose answers change without a new block. */
 const OFF_CHAIN: ReadonlySet<string> = new Set(['operations', 'approval-rule', 'list-batches'])
 
 /** Counts the changes that the user has made on a page. Its lists are read again after each. */

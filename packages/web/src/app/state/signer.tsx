@@ -26,7 +26,7 @@ export function useSigner(): Signer {
   return signer
 }
 
-/** A key signs only while this browser stores it. Any tab can remove it. */
+/** Whether this browser still stores the key of an account. A key signs only while it is stored, and any tab can remove it. */
 export const isStored = ({ address, suite }: SigningAccount): boolean =>
   storedKeys(suite.name).some((key) => key.address === address)
 
@@ -38,7 +38,7 @@ export function SignerProvider({ children }: { readonly children: ComponentChild
     : undefined
   const [isAsking, setAsking] = useState(false)
   const answer = useRef<(account: Account | undefined) => void>(undefined)
-  // An outcome that offers to send again outlives the page that has asked for the key.
+  // The current account is kept in a ref, because an outcome that offers to send again outlives the page that has asked for the key.
   const latest = useRef(account)
   latest.current = account
   const finish = (next?: Account): void => {
@@ -74,7 +74,7 @@ export function SignerProvider({ children }: { readonly children: ComponentChild
     return () => clearTimeout(timer)
   }, [account, opened])
   useEffect(() => {
-    // A passphrase must not send what another page has asked for.
+    // Leaving the page declines an open request for a key: a passphrase must not send what another page has asked for.
     const decline = (): void => finish()
     addEventListener('hashchange', decline)
     return () => removeEventListener('hashchange', decline)
@@ -84,7 +84,7 @@ export function SignerProvider({ children }: { readonly children: ComponentChild
 
 const NO_ONE = '0'.repeat(40)
 
-/** Services of the SDK need an account also for reading. This one cannot sign. */
+/** An account that cannot sign, for the services of the SDK, which need an account also for reading. */
 export function useReader(): SigningAccount {
   const { suite } = useChain()
   return useMemo(

@@ -21,10 +21,10 @@ function withUnsaved(stored: readonly SourceFile[]): ReadonlyMap<string, string>
 export const storedSources = (): ReadonlyMap<string, string> =>
   withUnsaved(readStoredList(STORED, isFile))
 
-/** Follows the changes of all tabs. */
+/** The Solidity files of this browser, by name. The result follows the changes of all tabs. */
 export const useSources = (): ReadonlyMap<string, string> => useStored(STORED, storedSources)
 
-/** Leaves all other files as they are. Returns `false` when the browser does not keep it. */
+/** Changes or removes source files, and leaves all others as they are. Returns `false` when the browser does not store the change. */
 export function editSources(edits: SourceEdits): boolean {
   for (const [name, text] of edits) unsaved.set(name, text)
   const isKept = changeStoredList(STORED, isFile, (stored) => [...withUnsaved(stored)])

@@ -9,14 +9,14 @@ const PREFIX = 'bcos-ts:'
 
 const watchers = new Set<{ readonly prefix: string; readonly onChange: () => void }>()
 
-/** Without a key, anything may have changed. */
+/** Tells the watchers of a storage key that it has changed. Without a key, anything may have changed. */
 function announce(key?: string | null): void {
   for (const { prefix, onChange } of watchers) if (key?.startsWith(prefix) ?? true) onChange()
 }
 
 if (typeof window !== 'undefined') {
   addEventListener('storage', ({ key }) => announce(key))
-  // A page gets no events while the browser keeps it for its Back button.
+  // A page that returns with the Back button reads everything again: it gets no storage events while the browser keeps it.
   addEventListener('pageshow', ({ persisted }) => persisted && announce())
 }
 
@@ -45,7 +45,7 @@ export function readStored<T>(
 
 const itemsOf = (name: string): readonly unknown[] => readStored(name, Array.isArray) ?? []
 
-/** The valid items. */
+/** The valid items of a stored list. */
 export function readStoredList<T>(
   name: string,
   isItem: (value: unknown) => value is T,
@@ -63,7 +63,7 @@ export function changeStoredList<T>(
   return store(name, [...change(items.filter(isItem)), ...items.filter((one) => !isItem(one))])
 }
 
-/** For a single value; lists have `changeStoredList`. Returns `false` when the browser does not keep it. */
+/** Stores a single value; lists have `changeStoredList`. Returns `false` when the browser does not keep it. */
 export function store(name: string, value: unknown): boolean {
   try {
     localStorage.setItem(PREFIX + name, JSON.stringify(value))

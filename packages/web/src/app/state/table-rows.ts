@@ -53,7 +53,7 @@ export async function readRows(
 ): Promise<RowPage | undefined> {
   if (filter === undefined) return readPage(source, position, count)
   const { client, reader, name, keyField } = source
-  // The contract finds the rows of a key at once.
+  // A filter on the key needs no scan, because the contract finds the rows of a key at once.
   if (isOfKey(filter, keyField)) {
     const rows = await new Tables(client, reader).select(name, filter.value)
     return { rows, next: null }
@@ -94,7 +94,7 @@ export async function readAllRows(
   return order === undefined ? rows : sorted(rows, order)
 }
 
-/** Numbers come before texts, and empty values stay last in both directions. */
+/** Sorts rows by a column. Numbers come before texts, and empty values stay last in both directions. */
 function sorted(rows: readonly TableRow[], { column, isDescending }: RowOrder): TableRow[] {
   const ranked = rows.map((row) => {
     const text = row[column] ?? ''
@@ -106,7 +106,7 @@ function sorted(rows: readonly TableRow[], { column, isDescending }: RowOrder): 
     .map(({ row }) => row)
 }
 
-/** Nodes of other implementations lack these methods, and some databases answer `null`. */
+/** The answer of a method that lists rows, or `undefined`: nodes of other implementations lack these methods, and some databases answer `null`. */
 async function unlessUnknown<T>(answer: Promise<T | null>): Promise<T | undefined> {
   try {
     return (await answer) ?? undefined
@@ -142,7 +142,7 @@ function matches(row: TableRow, { column, operation, value }: RowFilter): boolea
   return operation === 'lt' ? order < 0 : order <= 0
 }
 
-/** `25.5` equals `25.50`. A text with a leading zero, such as `007`, is a code, and equals only itself. */
+/** Whether two values are equal. `25.5` equals `25.50`. A text with a leading zero, such as `007`, is a code, and equals only itself. */
 function isEqual(a: string, b: string): boolean {
   const areAmounts = [a, b]
     .map(plain)
@@ -152,7 +152,7 @@ function isEqual(a: string, b: string): boolean {
 
 const DECIMAL = /^\s*[+-]?\d+(?:\.\d+)?\s*$/
 
-/** `１，２５０.５` and `1,250.5` are the number `1250.5`, as in the form of a payment. */
+/** Normalises a typed number: `１，２５０.５` and `1,250.5` become `1250.5`, as in the form of a payment. */
 function plain(text: string): string {
   const narrow = halfWidth(text)
   return /^\s*[+-]?[1-9]\d{0,2}(?:,\d{3})+(?:\.\d+)?\s*$/.test(narrow)
@@ -160,7 +160,7 @@ function plain(text: string): string {
     : narrow
 }
 
-/** An address is no number here, although JavaScript reads it as one. */
+/** Whether a text is a decimal number. An address is no number here, although JavaScript reads it as one. */
 export function isNumber(typed: string): boolean {
   const text = plain(typed)
   return DECIMAL.test(text) || /^\s*[+-]?(?:\d+\.?\d*|\.\d+)(?:e[+-]?\d{1,2})?\s*$/i.test(text)
@@ -174,7 +174,7 @@ function scaled(text: string, decimals: number): bigint {
 
 const COLLATOR = new Intl.Collator('en', { numeric: true })
 
-/** Numbers by value, whatever their length. Other text by its letters and groups of digits, which orders dates. */
+/** Compares two values: numbers by value, whatever their length, and other text by its letters and groups of digits, which orders dates. */
 function compareValues(first: string, second: string): number {
   const [a, b] = [plain(first), plain(second)]
   if (DECIMAL.test(a) && DECIMAL.test(b)) {
@@ -185,7 +185,7 @@ function compareValues(first: string, second: string): number {
   return COLLATOR.compare(digitGroups(a), digitGroups(b))
 }
 
-/** `2027/1/5` and `2027年1月5日` are the date `2027-01-05`. */
+/** Normalises the groups of digits in a text, so that `2027/1/5` and `2027年1月5日` are the date `2027-01-05`. */
 function digitGroups(text: string): string {
   return text.trim().replace(/^(\d{4})[-/.年](\d\d?)[-/.月](\d\d?)日?T?\s*/, '$1-$2-$3 ')
 }

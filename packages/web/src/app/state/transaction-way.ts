@@ -19,7 +19,7 @@ export type Stage = (typeof STAGES)[number]
 
 export interface StageBar {
   readonly stage: Stage
-  /** Milliseconds after the first event. */
+  /** When the stage begins, in milliseconds after the first event. */
   readonly fromMs: number
   readonly toMs: number
 }
@@ -32,7 +32,7 @@ export interface NodeWay {
 }
 
 export interface Way {
-  /** The node that received the transaction first is the first one. */
+  /** The nodes on the way of the transaction, beginning with the one that received it first. */
   readonly nodes: readonly NodeWay[]
   readonly lengthMs: number
 }

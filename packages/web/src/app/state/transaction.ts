@@ -1,6 +1,6 @@
 import type { Client, MinedTransaction, TransactionReceipt } from '@bcos-ts/sdk/internal'
 
-/** `to` of a creation, and `contractAddress` of a call. */
+/** The zero address, which is the `to` of a creation and the `contractAddress` of a call. */
 export const NO_ADDRESS = `0x${'0'.repeat(40)}`
 
 /** The contract that a transaction has created, or else its receiver. */
@@ -13,7 +13,7 @@ export const targetOf = ({
 export interface FoundTransaction {
   readonly transaction: MinedTransaction
   readonly receipt: TransactionReceipt
-  /** Of its block. */
+  /** The time of the transaction's block. */
   readonly timeMs: number
 }
 

@@ -11,7 +11,7 @@ export type TextValues = Readonly<Record<string, string | number | bigint>>
 /** The text of each name in both languages. Words in braces are replaced by values. */
 export type Texts<TName extends string> = Readonly<Record<TName, readonly [en: string, zh: string]>>
 
-/** Pages that load on demand bring their own texts. */
+/** Makes the function that translates a table of texts. Pages that load on demand bring their own table. */
 export function translatorOf<TName extends string>(
   texts: Texts<TName>,
   language: Language,

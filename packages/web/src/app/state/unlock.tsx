@@ -15,7 +15,7 @@ import { useHasRight } from './service.ts'
 import { useSession } from './session.ts'
 import { useReader } from './signer.tsx'
 
-/** The service reads with the keys of the organisation. */
+/** What decrypts hidden amounts: a key file, or the service, which reads with the keys of the organisation. */
 type Key = 'service' | KeyFile
 
 interface Unlock {
@@ -23,19 +23,19 @@ interface Unlock {
   readonly setKey: (key: Key | undefined) => void
 }
 
-/** Marks a tab that reads through the service, so that a reload does not lock it. */
+/** The key in the session storage that marks a tab which reads hidden amounts through the service, so that a reload does not lock it. */
 const MARK = 'bcos-ts:unlocked'
 const REMEMBERED_MAX = 10_000
 const REQUESTS_AT_ONCE = 4
 
 const UnlockContext = createContext<Unlock>({ key: undefined, setKey: () => {} })
 
-/** A browser can forbid its storage. */
+/** Uses the session storage, and gives `undefined` if the browser forbids it. */
 const withMark = <T,>(use: (storage: Storage) => T) => orNothing(() => use(sessionStorage))
 
 export function UnlockProvider({ children }: { readonly children: ComponentChildren }) {
   const { user, role } = useSession()
-  // The first page of a clerk shows these amounts anyway.
+  // A clerk starts unlocked, because the first page of a clerk shows hidden amounts anyway.
   const [key, setKey] = useState<Key | undefined>(() =>
     role === 'clerk' || withMark((one) => one.getItem(MARK)) === user ? 'service' : undefined,
   )
@@ -82,7 +82,7 @@ export function useTransfers(): ChainIndex['transfers'] {
   }, [client, key])
 }
 
-/** Lists are read again with each block, so it remembers the amounts. */
+/** A query of transfers that decrypts hidden amounts. It remembers the amounts, because lists are read again with each block. */
 function decrypting(client: Client, read: Read): ChainIndex['transfers'] {
   let remembered: Amounts = new Map()
   return async (filter) => {

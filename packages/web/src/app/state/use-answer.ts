@@ -12,11 +12,11 @@ import { type Lack, reportLack, useIsNodeSilent } from './freshness.ts'
 /** A renewal is overdue after this time, or after its period if that is longer. */
 const PATIENCE_MS = 5000
 const RETRY_MS = 2000
-/** A refusal seldom ends by itself, so the pauses after it double up to this one. */
+/** The longest pause before a refused request is repeated. A refusal seldom ends by itself, so the pauses double up to this one. */
 const RETRY_MS_MAX = 60_000
 
 export interface Answer<T> {
-  /** Never that of other inputs. It stays visible while it is renewed, also when that fails. */
+  /** The loaded value, never that of other inputs. It stays visible while it is renewed, also when that fails. */
   readonly value: T | undefined
   readonly error: unknown
   readonly isLoading: boolean
@@ -52,7 +52,7 @@ class Question<T> {
     this.#onChange = onChange
   }
 
-  /** During a request, another one follows it. */
+  /** Starts a request. If one is running, another one follows it. */
   ask(): void {
     if (this.#phase === 'idle') void this.#run()
     else if (this.#phase === 'asking') this.#phase = 'outdated'
@@ -132,7 +132,8 @@ export function useAnswer<T>(
   useEffect(() => question.ask(), [question, ...renewals])
   const isNodeSilent = useIsNodeSilent()
   useEffect(() => {
-    // The service words a silent node as a refusal, whose next try can be a minute away.
+    // A failed request is repeated as soon as the node answers again. The service words a silent node as a refusal, whose next try can be a
+    // minute away.
     if (!isNodeSilent && question.state.error !== undefined) question.ask()
   }, [isNodeSilent])
   const reload = useCallback(() => latest.current.ask(), [])
@@ -157,7 +158,7 @@ export function usePeriodic(
       isFirst.current = false
       if (isOn && isLive) timer = setTimeout(() => void turn(), periodMs)
     }
-    // A tab that comes back has values of any age.
+    // A tab that becomes visible again runs the function at once, because its values can be of any age.
     const wake = (): void => void (timer !== undefined && turn())
     document.addEventListener('visibilitychange', wake)
     void turn()

@@ -139,7 +139,7 @@ export const ALLIANCE_TEXTS = {
   toConsole: ['Continue to the console', '进入控制台'],
 } as const
 
-/** The English sentences are in `@bcos-ts/alliance`. */
+/** The Chinese sentences of the alliance's history. The English ones are in `@bcos-ts/alliance`. */
 export const HISTORY_ZH: Readonly<
   Record<HistoryAction | NonNullable<HistoryEvent['detail']>, string>
 > = {

@@ -1,4 +1,4 @@
-/** Whether the shown data are current, old or unknown. */
+/** Texts that say whether the shown data are current, old or unknown. */
 export const FRESHNESS_TEXTS = {
   consoleSilent: ['The server of the console does not answer.', '控制台的服务器没有响应。'],
   examinedAt: ['Examined: {time}', '检查时间：{time}'],

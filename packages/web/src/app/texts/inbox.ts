@@ -60,13 +60,13 @@ export const SETTING_WORDS: Readonly<Record<string, Pair>> = {
   tx_gas_limit: ['the most gas of a transaction', '交易 gas 上限'],
 }
 
-/** These replace the phrases with days, if those are whole years. */
+/** The phrases that replace those with a number of days, if the days are whole years. */
 export const YEAR_PHRASES: Readonly<Record<string, Pair>> = {
   days: ['; {seconds} seconds are {years} years', '；{seconds} 秒即 {years} 年'],
   documentDays: ['; documents are kept for {years} years', '；文档保存 {years} 年'],
 }
 
-/** The English phrases are in `@bcos-ts/alliance`. Each translation has the same values. */
+/** The Chinese phrases of the inbox. The English ones are in `@bcos-ts/alliance`. Each translation has the same values. */
 export const PHRASES_ZH: Readonly<Record<PhraseName, string>> = {
   joinAsBank: '{name} 申请以银行身份加入，参与共识并有投票权',
   joinAsParticipant: '{name} 申请以参与方身份加入，可以写入，没有投票权',

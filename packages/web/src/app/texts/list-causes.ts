@@ -71,7 +71,7 @@ const RELOAD = [
   '此请求与清单不符，请刷新页面。',
 ] as const
 
-/** These are mended in the fields that the page of a list folds away. */
+/** Texts of the refusals that the user mends in the fields which the page of a list folds away. */
 const FIELD_TEXTS = {
   malformedSkippedLines: [
     'Write numbers of lines in “Lines to skip”, such as 2,40-42.',

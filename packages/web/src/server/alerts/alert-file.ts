@@ -21,12 +21,12 @@ export interface AlertSettings extends Webhook {
 }
 
 export interface Alert extends AlertSettings, EventPosition, BusinessPosition {
-  /** The states whose beginning was noted. */
+  /** The troubles that are still open: the alert has noted their beginning. */
   open: Trouble[]
   waiting: Message[]
 }
 
-/** Throws `CLI_FILE_UNREADABLE`. */
+/** Reads the stored alerts. Throws `CLI_FILE_UNREADABLE`. */
 export async function readAlerts(file: string): Promise<readonly Alert[]> {
   if (!existsSync(file)) return []
   const { alerts } = recordOf(await readJsonFile(file))

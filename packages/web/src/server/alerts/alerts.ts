@@ -33,7 +33,7 @@ import {
 const ALERTS_MAX = 50
 /** From this number of waiting messages on, further ones stay in the index or the service until there is room. */
 const READ_AHEAD = 100
-/** From this number on, changes of states are not noted until there is room. */
+/** From this number of waiting messages on, changes of states are not noted until there is room. */
 const WAITING_MAX = 20_000
 /** With this many refused messages, the alert reads no further events, so that its queue keeps room for changes of states. */
 const SET_ASIDE_MAX = 10_000
@@ -41,7 +41,7 @@ const SET_ASIDE_MAX = 10_000
 const TICK_MS = 500
 const PAUSED_LOOKS_MAX = 30
 
-/** What a restart forgets. */
+/** The progress of an alert that is kept only in memory, so that a restart forgets it. */
 interface Progress {
   isBusy: boolean
   failures: number
@@ -50,9 +50,9 @@ interface Progress {
   /** How often the messages that are set aside were tried again, and the time until the next attempt. */
   rounds: number
   roundTicks: number
-  /** Set by each look. Events, and all that goes to a chat robot, are read only then. */
+  /** Whether the alert should read its sources; each periodic look sets it. Events, and all that goes to a chat robot, are read only then. */
   isDue: boolean
-  /** Changes seen once. They count when the next look confirms them. */
+  /** The changes of states that one look has seen. They count when the next look confirms them. */
   changes: ReadonlySet<string>
   deliveryProblem?: string | undefined
   refusalProblem?: string | undefined
@@ -61,14 +61,14 @@ interface Progress {
 }
 
 export interface AlertsInit extends WatcherInit {
-  /** Alerts without a file end with the console. */
+  /** The file that stores the alerts. Without one, the alerts end with the console. */
   readonly file: string | undefined
   readonly service: () => ServiceClient | undefined
   readonly clock: Clock
   readonly random: RandomSource
 }
 
-/** For administrators: without the secret, and without the part of the address that is one. */
+/** An alert as administrators see it: without its secret, and without the secret part of its address. */
 export interface AlertView extends Pick<Alert, 'name' | 'format' | 'kinds' | 'event' | 'business'> {
   readonly host: string
   readonly open: readonly string[]
@@ -78,9 +78,9 @@ export interface AlertView extends Pick<Alert, 'name' | 'format' | 'kinds' | 'ev
 
 export interface AlertsView {
   readonly alerts: readonly AlertView[]
-  /** Those about which this console can tell. */
+  /** The kinds of state about which this console can tell. */
   readonly kinds: Alert['kinds']
-  /** Empty without the service of a member. */
+  /** The kinds of business message that an alert can choose; empty without the service of a member. */
   readonly businessKinds: readonly BusinessKind[]
   readonly isStored: boolean
 }
@@ -106,7 +106,7 @@ export class Alerts {
     for (const alert of alerts) this.#alerts.set(alert, newProgress(alert))
   }
 
-  /** Throws `CLI_FILE_UNREADABLE`. */
+  /** Loads the alerts from their file, if there is one. Throws `CLI_FILE_UNREADABLE`. */
   static async open(init: AlertsInit): Promise<Alerts> {
     return new Alerts(init, init.file === undefined ? [] : await readAlerts(init.file))
   }
@@ -122,7 +122,7 @@ export class Alerts {
   }
 
   async stop(): Promise<void> {
-    // A failure only repeats messages after the next start.
+    // A failure of this last save is ignored: it only repeats messages after the next start.
     const saved = this.#alerts.size > 0 ? this.#save().catch(() => {}) : this.#writes.settled()
     this.#stopped.abort()
     await saved
@@ -153,13 +153,16 @@ export class Alerts {
     return { alerts, kinds: this.#watcher.kinds, businessKinds, isStored: file !== undefined }
   }
 
-  /** Of all webhooks: the failed requests since the start, and the messages that wait. */
+  /** The totals of all webhooks: the failed requests since the start, and the messages that wait. */
   totals(): { readonly failures: number; readonly waiting: number } {
     const waiting = [...this.#alerts.keys()].reduce((sum, one) => sum + one.waiting.length, 0)
     return { failures: this.#failures, waiting }
   }
 
-  /** Messages count from the next block on. An alert with the same name and choices gets the new receiver. Throws `CLI_USAGE`, and the errors of the index and the service. */
+  /**
+   * Adds an alert, whose messages count from the next block on. An existing alert with the same name and choices gets the new receiver.
+   * Throws `CLI_USAGE`, and the errors of the index and the service.
+   */
   async add(settings: AlertSettings): Promise<void> {
     const { name, event, business, kinds } = settings
     if ([...this.#alerts.keys()].some((one) => choicesOf(one) === choicesOf(settings)))
@@ -182,7 +185,10 @@ export class Alerts {
     await this.#saveOrUndo(() => this.#alerts.delete(alert))
   }
 
-  /** Waiting messages and positions stay. An empty key stays too, and so does the header while the server is the same. */
+  /**
+   * Changes the receiver of an alert. Waiting messages and positions stay. An empty key keeps the old one, and the `Authorization` header
+   * stays while the server is the same.
+   */
   async edit(name: string, next: Receiver): Promise<void> {
     const alert = this.#named(name)
     const { url, secret, authorization } = alert
@@ -207,7 +213,7 @@ export class Alerts {
     await this.#saveOrUndo(() => this.#alerts.set(alert, newProgress(alert)))
   }
 
-  /** Why a test message did not arrive; `undefined` when it did. */
+  /** Sends a test message. Returns why it did not arrive; `undefined` when it did. */
   async test(name: string): Promise<string | undefined> {
     const alert = this.#named(name)
     const text = testText(alert.language)
@@ -223,7 +229,7 @@ export class Alerts {
     return failure
   }
 
-  /** `undefined` when nothing is due, or a robot has had its requests for this minute. */
+  /** The next request of an alert; `undefined` when nothing is due, or a chat robot has had its requests for this minute. */
   #next({ url, format }: Alert, outbox: Outbox): Delivery | undefined {
     const delivery = outbox.next()
     if (delivery === undefined || format === 'json') return delivery
@@ -263,7 +269,7 @@ export class Alerts {
     for (const [alert, progress] of this.#alerts) {
       progress.pausedTicks = Math.max(progress.pausedTicks - 1, 0)
       progress.roundTicks = Math.max(progress.roundTicks - 1, 0)
-      // A slow receiver does not delay the others.
+      // The work is not awaited, so that a slow receiver does not delay the others.
       if (!progress.isBusy) void this.#work(alert, progress)
     }
   }
@@ -303,20 +309,21 @@ export class Alerts {
     progress.isBusy = false
   }
 
-  /** Takes a page of each source, so that neither holds back the other. Returns whether there may be more. */
+  /** Reads one page of events and one of the service's messages, so that neither source holds back the other. Returns whether there may be more. */
   async #read(alert: Alert, progress: Progress): Promise<boolean> {
     const { isDue } = progress
     progress.isDue = false
     const hasEvents = isDue && (await this.#noteEvents(alert, progress))
     const hasBusiness =
       (isDue || alert.format === 'json') && (await this.#noteBusiness(alert, progress))
-    // A state gets another id when it is noted again after a crash. All other ids are stable, so they need not wait for the disk.
+    // Messages about states are saved before they are sent, because a state gets another id when it is noted again after a crash. All other
+    // ids are stable, so they need not wait for the disk.
     if (alert.waiting.some(({ state }) => state !== 'once')) await this.#saveChanges()
     progress.isDue ||= hasEvents || (hasBusiness && alert.format !== 'json')
     return hasEvents || hasBusiness
   }
 
-  /** An outage holds back the later requests. A refusal does not. */
+  /** Sends the due requests of an alert. An outage of the receiver holds back the later requests; a refusal does not. */
   async #send(alert: Alert, progress: Progress): Promise<void> {
     const { outbox } = progress
     while (this.#runs(alert)) {
@@ -343,7 +350,10 @@ export class Alerts {
       Object.assign(progress, { refusalProblem: undefined, rounds: 0, roundTicks: 0 })
   }
 
-  /** A robot takes few requests a minute, and new messages need them. */
+  /**
+   * Plans when the messages that are set aside are tried again. A chat robot gets the longest pause: it takes few requests a minute, and
+   * new messages need them.
+   */
   #planRound({ format }: Alert, progress: Progress): void {
     if (progress.roundTicks > 0 || progress.outbox.setAsideCount === 0) return
     const ticks = format === 'json' ? 2 ** progress.rounds++ : Infinity
@@ -398,7 +408,7 @@ export class Alerts {
     }
   }
 
-  /** A message is more important than its copy on the disk, so a failure is only shown. */
+  /** Saves the alerts if they have changed. A failure is only shown, because a message is more important than its copy on the disk. */
   async #saveChanges(): Promise<void> {
     if (!this.#isChanged) return
     this.#isChanged = false
@@ -415,7 +425,7 @@ export class Alerts {
     })
   }
 
-  /** After the stop, the file may belong to the next console. */
+  /** Writes the file of alerts, but not after the stop: the file may then belong to the next console. */
   async #save(): Promise<void> {
     const { file } = this.#init
     if (file === undefined || this.#stopped.signal.aborted) return

@@ -42,7 +42,10 @@ const OPERATIONS: Readonly<Record<Operation['kind'], Pair>> = {
 
 type Money = (amount: string | undefined, asset: string) => string
 
-/** The service words the full sentences in English. Without `isFull`, a sentence has only what the chain shows to all members. */
+/**
+ * The sentence for a message of the service, which words the full English sentences itself. Without `isFull`, a sentence has only what the
+ * chain shows to all members.
+ */
 export function businessText(language: Language, message: Message, isFull: boolean): string {
   if (isFull && language === 'en') return message.text
   const { operation, payment, offer, document, transfer } = message
@@ -60,7 +63,7 @@ export function businessText(language: Language, message: Message, isFull: boole
     : pick(language, pair) + pick(language, issuerText(message)) + referenceText(message, isFull)
 }
 
-/** Only a Chinese sentence gets here with `isFull`. */
+/** The reference of a payment as the end of a full sentence. It is in Chinese, because only a Chinese sentence gets here with `isFull`. */
 const referenceText = ({ payment }: Message, isFull: boolean): string =>
   isFull && payment?.reference !== undefined ? `，备注：${JSON.stringify(payment.reference)}` : ''
 
@@ -92,7 +95,7 @@ function paymentText({ from, to, amount, asset }: Payment, money: Money): Pair {
 
 const STATES = { waiting: '在途', delivered: '已到账', returned: '已退回' }
 
-/** Only its readers know the receiver of a transfer. */
+/** The sentence about a transfer to another group. It names no receiver, because only the transfer's readers know that. */
 function transferText({ amount, asset, toGroup, state }: Transfer, money: Money): Pair {
   const sum = money(amount, asset)
   return [

@@ -20,9 +20,9 @@ export interface ChosenBusiness {
 
 /** The position in the messages of the service that follows the waiting ones. */
 export interface BusinessPosition {
-  /** Without one, the reading starts now. */
+  /** The cursor in the messages of the service. Without one, the reading starts now. */
   cursor?: string | undefined
-  /** A stored position can have the whole cursor here. It counts only if `cursor` is its part before the stamp. */
+  /** The whole cursor with its stamp, which a stored position can have. It counts only if `cursor` is its part before the stamp. */
   stampedCursor?: string | undefined
 }
 
@@ -30,7 +30,7 @@ interface Reader extends Pick<Webhook, 'format'>, BusinessPosition {
   readonly language: Language
 }
 
-/** Takes the next page. Throws `CLI_USAGE` without a service, and the errors of the service. */
+/** Reads the next page of the service's messages for an alert. Throws `CLI_USAGE` without a service, and the errors of the service. */
 export async function readBusiness(
   service: ServiceClient | undefined,
   { group, kinds, showsAmounts }: ChosenBusiness,
@@ -56,7 +56,7 @@ export async function readBusiness(
   }
 }
 
-/** Only the values of a contract can be long. */
+/** The details of a message for a webhook. If they are too long, the values of a contract call are left out: only those can be long. */
 function detailsOf({ operation, payment, offer, document, receivable, buyer }: Message): object {
   if (operation === undefined || JSON.stringify(operation).length <= DETAILS_LENGTH_MAX)
     return { operation, payment, offer, document, receivable, buyer }

@@ -8,15 +8,15 @@ import { type Language, moreBusinessText, moreEventsText, refusedText } from './
 import type { Delivery, Message } from './webhook.ts'
 
 const LINE_CHARACTERS_MAX = 500
-/** WeCom takes 2,048 bytes. The rest is for the lines that count further messages. */
+/** The most bytes of joined messages in one chat request. WeCom takes 2,048 bytes; the rest is for the lines that count further messages. */
 const JOINED_BYTES_MAX = 1800
 const MINUTE_MS = 60_000
-/** DingTalk and WeCom take 20 requests a minute. After one more, DingTalk refuses the robot for ten minutes. */
+/** The most requests that a chat robot gets in a minute. DingTalk and WeCom take 20. After one more, DingTalk refuses the robot for ten minutes. */
 const PER_MINUTE = 18
-/** Events and the messages of the service leave the rest to states. */
+/** How many of a robot's requests per minute may go to events and messages of the service. The rest is left to states. */
 const EVENTS_PER_MINUTE = 10
 
-/** A test and a gap count as states. */
+/** Whether a message tells the beginning or the end of a state. A test and a gap count as states too. */
 export const isState = ({ kind, state }: Message): boolean =>
   state !== 'once' || kind === 'test' || kind === 'gap'
 
@@ -33,14 +33,14 @@ export function chatBatch(waiting: readonly Message[], language: Language): Deli
   const rest = states.length > 0 ? [] : waiting.slice(shown.length)
   const counts = countsOf(rest, language)
   const parts = shown.map((one) => single(one, language))
-  // On their own, the counts need the keyword of the robot.
+  // Counts that are sent on their own get a whole line, because they need the keyword of the robot.
   if (rest[0] !== undefined)
     parts.push(deliveryOf(rest, [lineOf({ ...rest[0], text: counts.join(' ') })]))
   if (parts[0] !== undefined && parts.length === 1) return parts[0]
   return deliveryOf([...shown, ...rest], [...shown.map(lineOf), ...counts], parts)
 }
 
-/** Other members write parts of the text. If the robot refuses it, a line without their words follows. */
+/** The request for one message. Other members write parts of its text, so if the robot refuses it, a line without their words follows. */
 function single(message: Message, language: Language): Delivery {
   const block = message.kind === 'event' ? blockOf(message) : undefined
   const neutral = lineOf({ ...message, text: refusedText(language, message.time, block) })
@@ -58,7 +58,7 @@ function countsOf(messages: readonly Message[], language: Language): string[] {
 
 const blockOf = ({ details }: Message): number => Number(recordOf(details)['blockNumber'])
 
-/** The same messages with the same text get the same id, also after a restart. */
+/** Makes a chat request from lines. The same messages with the same text get the same id, also after a restart. */
 function deliveryOf(
   messages: readonly Message[],
   lines: readonly string[],
@@ -69,7 +69,7 @@ function deliveryOf(
   return { messages, content: { id: hash.digest('hex').slice(0, 32), text }, instead }
 }
 
-/** Chats read `<…>` and `@` as markup and mentions, and a line break could fake another message. */
+/** A message as one harmless line. Chats read `<…>` and `@` as markup and mentions, and a line break could fake another message. */
 function lineOf({ alert, text }: Message): string {
   const line = `[bcos-ts] ${alert}: ${text}`
     .replaceAll('<', '＜')

@@ -11,7 +11,7 @@ import { DETAILS_LENGTH_MAX, type News } from './webhook.ts'
 
 const PAGE = 100
 
-/** Empty members match everything. */
+/** The contract events that an alert reports. Empty members match everything. */
 export interface ChosenEvent {
   readonly group: number
   readonly contract: string
@@ -21,7 +21,7 @@ export interface ChosenEvent {
 export interface EventPosition {
   /** The first block whose events are not among the messages yet. */
   nextBlock: number
-  /** It counts only if it has that block, because a stored `nextBlock` can be ahead of it. */
+  /** The bookmark of the reading. It counts only if it is at `nextBlock`, because a stored `nextBlock` can be ahead of it. */
   bookmark?: Bookmark
 }
 
@@ -39,7 +39,7 @@ export function firstEventPosition(node: NodeProxy, chosen: ChosenEvent): Promis
   })
 }
 
-/** Takes the events of whole blocks. */
+/** Reads the next events of an alert, always those of whole blocks. */
 export function readEvents(
   node: NodeProxy,
   chosen: ChosenEvent,
@@ -70,7 +70,7 @@ function filterOf({ contract, name }: ChosenEvent) {
   return { contract: contract || undefined, event: name || undefined }
 }
 
-/** The position is a block and no cursor, so that it stays valid when the index is rebuilt. */
+/** Reads the events from a block on. The position is a block and no cursor, so that it stays valid when the index is rebuilt. */
 async function nextEvents(
   index: ChainIndex,
   chosen: ChosenEvent,

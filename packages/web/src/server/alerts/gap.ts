@@ -6,7 +6,10 @@ import { REPLACED_BLOCKS } from '@bcos-ts/sdk/internal'
 import { type Language, replacedBlocksText } from './texts.ts'
 import type { News } from './webhook.ts'
 
-/** Other gaps only delay messages. `position` is that of the reader, and gives each attempt the same id. */
+/**
+ * The message that the chain has replaced blocks, if `gaps` say so. Other gaps only delay messages. `position` is that of the reader, and
+ * gives each attempt the same id.
+ */
 export function gapNews(
   gaps: readonly (string | undefined)[],
   group: number,

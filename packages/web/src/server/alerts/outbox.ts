@@ -8,9 +8,9 @@ import type { Delivery, Message } from './webhook.ts'
 
 export class Outbox {
   readonly #alert: Pick<Alert, 'format' | 'language' | 'waiting'>
-  /** A request stays here unchanged until it is accepted or refused, so that a robot can recognise its repetition. */
+  /** The planned requests. Each stays here unchanged until it is accepted or refused, so that a robot can recognise its repetition. */
   #planned: Delivery[] = []
-  /** Refused in every form. They still wait, but the others pass them. */
+  /** The messages that the receiver has refused in every form. They still wait, but the others pass them. */
   readonly #setAside = new Set<Message>()
 
   constructor(alert: Pick<Alert, 'format' | 'language' | 'waiting'>) {

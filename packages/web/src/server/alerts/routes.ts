@@ -12,7 +12,7 @@ import { FORMATS, type Receiver } from './webhook.ts'
 const NAME_MAX = 64
 const KINDS: readonly string[] = [...STATE_KINDS, 'event', ...MESSAGE_KINDS]
 
-/** `change` is `add`, `edit`, `remove` or `test`. */
+/** The routes with which alerts are listed and changed. `change` is `add`, `edit`, `remove` or `test`. */
 export function alertRoutes(alerts: Alerts, oidc: OidcLogin | undefined): readonly DeclaredRoute[] {
   const change = inputRoute(async (input, caller) => {
     const [kind, name] = [input.text('change'), input.text('name')]
@@ -36,7 +36,7 @@ export function alertRoutes(alerts: Alerts, oidc: OidcLogin | undefined): readon
   ]
 }
 
-/** Prometheus cannot log in, so the metrics name no alert and no address. */
+/** Answers with the console's metrics. Prometheus cannot log in, so they name no alert and no address. */
 function sendMetrics({ response }: Exchange, alerts: Alerts, oidc: OidcLogin | undefined): void {
   const { failures, waiting } = alerts.totals()
   response.writeHead(200, { 'Content-Type': 'text/plain; version=0.0.4; charset=utf-8' })

@@ -70,7 +70,7 @@ export function testText(language: Language): string {
   return pick(language, ['This is a test.', '这是一条测试消息。'])
 }
 
-/** `blocks` has the block of each event, in order. */
+/** The sentence that counts further events. `blocks` has the block of each event, in order. */
 export function moreEventsText(language: Language, blocks: readonly number[]): string {
   const [count, from, to] = [blocks.length, blocks[0], blocks.at(-1)]
   return pick(language, [
@@ -86,7 +86,7 @@ export function moreBusinessText(language: Language, count: number): string {
   ])
 }
 
-/** `block` is that of an event. */
+/** The sentence that replaces a text which the chat has refused. `block` is given if the message was about an event. */
 export function refusedText(language: Language, time: string, block: number | undefined): string {
   const when = `${time.slice(0, 16).replace('T', ' ')} UTC`
   return pick(

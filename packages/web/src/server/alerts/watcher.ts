@@ -18,7 +18,7 @@ export type StateKind = (typeof STATE_KINDS)[number]
 /** A state that needs attention. */
 export interface Trouble {
   readonly kind: StateKind
-  /** The group, member, certificate or request. */
+  /** What the trouble is about: a group, member, certificate or request. */
   readonly subject: string
   readonly reason?: string | undefined
 }
@@ -33,9 +33,9 @@ export interface WatcherInit {
 }
 
 const PATIENCE_MS = 10_000
-/** Looks in which transactions wait at the same height, until a group counts as stopped. */
+/** A group counts as stopped after this many looks in which transactions wait at the same height. */
 const STALLED_LOOKS = 3
-/** An examination costs much, and certificates change seldom. */
+/** The number of looks between two examinations of the certificates. An examination costs much, and certificates change seldom. */
 const EXAMINED_LOOKS = 360
 
 export class Watcher {
@@ -58,7 +58,7 @@ export class Watcher {
     )
   }
 
-  /** `known` are the troubles that have been reported. */
+  /** Looks once for troubles of the wanted kinds. `known` are the troubles that have been reported. */
   async look(wanted: ReadonlySet<StateKind>, known: readonly Trouble[]): Promise<Troubles> {
     const view = await this.#view()
     const hasAgent = this.#init.alliance !== undefined
@@ -94,7 +94,7 @@ export class Watcher {
       const { chain } =
         (id === 1 ? view?.ledger : view?.groups.find(({ number }) => number === id)) ?? {}
       const earlier = before.find((one) => one.subject === subject)?.reason
-      // Only the agent knows that a quorum is missing.
+      // While the agent does not answer, an earlier lack of a quorum stays, because only the agent knows of one.
       const stop = view === undefined && earlier === 'quorum' ? earlier : chain?.stop
       const reason = (await this.#stopOf(id, earlier === 'stalled')) ?? stop
       if (reason !== undefined) found.push({ kind, subject, reason })
@@ -117,7 +117,7 @@ export class Watcher {
     return looks >= STALLED_LOOKS ? 'stalled' : undefined
   }
 
-  /** Without an alliance, members are the nodes of the groups. */
+  /** The nodes of the groups that are not connected. Without an alliance, these nodes count as the members. */
   async #offlineNodes(groups: readonly number[]): Promise<readonly Trouble[] | undefined> {
     const connected = await this.#ask('getNodeIDList', groups[0] ?? 1)
     const lists = await Promise.all(groups.map((id) => this.#ask('getGroupPeers', id)))

@@ -10,7 +10,7 @@ import { membersOf } from '../input.ts'
 const TIMEOUT_MS = 10_000
 const ANSWER_BYTES_MAX = 4096
 
-/** A receiver that refuses a long message would never get the following ones. */
+/** The most characters of a message's details as JSON. A receiver that refuses a long message would never get the following ones. */
 export const DETAILS_LENGTH_MAX = 16_384
 
 export const FORMATS = ['json', 'dingtalk', 'wecom', 'feishu'] as const
@@ -41,13 +41,13 @@ export interface Webhook {
 export type Receiver = Omit<Webhook, 'format'>
 
 export interface Message {
-  /** The same in each attempt, so that a receiver can ignore a repetition. */
+  /** The id of the message. It is the same in each attempt, so that a receiver can ignore a repetition. */
   readonly id: string
   /** Name of the alert. */
   readonly alert: string
   readonly time: string
   readonly kind: string
-  /** `begin` and `end` of a state, or `once`. */
+  /** Whether the message tells the `begin` or the `end` of a state, or something that happens `once`. */
   readonly state: 'begin' | 'end' | 'once'
   readonly text: string
   readonly details: object
@@ -67,11 +67,11 @@ export interface Delivery {
 
 export interface Failure {
   readonly problem: string
-  /** The receiver works, and may take another content. */
+  /** Whether the receiver works and has only refused this content, so that it may take another. */
   readonly isRefusal: boolean
 }
 
-/** Why the receiver has not taken the content; `undefined` when it has. */
+/** Sends one request to a webhook. Returns why the receiver has not taken the content; `undefined` when it has. */
 export async function deliver(
   { url, format, secret, authorization }: Webhook,
   content: Delivery['content'],

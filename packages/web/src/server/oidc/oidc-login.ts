@@ -30,10 +30,10 @@ export const CALLBACK_PATH = '/api/oidc/callback'
 
 const SECRET_BYTES = 32
 const LOGIN_SECONDS = 600
-/** Two authentications of a person can fall into the same second. */
+/** How old an authentication may be, in seconds, if it is no later than the person's last one. Two authentications can fall into the same second. */
 const REDIRECT_SECONDS = 10
 
-/** The login page has a sentence for each. */
+/** Why a company login has failed. The login page has a sentence for each reason. */
 type Failure = 'provider' | 'expired' | 'refused' | 'noRole' | 'limit'
 
 interface OidcLoginInit {
@@ -65,7 +65,7 @@ export class OidcLogin {
     this.#limit = new LoginRateLimit(parts.clock)
   }
 
-  /** It does not ask the provider. Throws `CLI_FILE_UNREADABLE`, and `CLI_USAGE` without a folder. */
+  /** Reads the settings and the known people, without asking the provider. Throws `CLI_FILE_UNREADABLE`, and `CLI_USAGE` without a folder. */
   static async open({ file, dataFolder, clock, random }: OidcLoginInit): Promise<OidcLogin> {
     if (dataFolder === undefined)
       throw new UsageError('--oidc', 'the console must keep the names of people; add --data')
@@ -76,12 +76,12 @@ export class OidcLogin {
     return new OidcLogin({ settings, provider, people, clock, random })
   }
 
-  /** The target of the button. It has the public host name, because the cookie must come back there. */
+  /** The URL to which the login button leads. It has the public host name, because the cookie must come back there. */
   get startUrl(): string {
     return new URL('api/oidc/start', this.publicUrl).href
   }
 
-  /** Logins for which the provider has given no answer, or no valid one. */
+  /** The number of logins for which the provider has given no answer, or no valid one. */
   get providerFailures(): number {
     return this.#providerFailures
   }
@@ -151,7 +151,10 @@ export class OidcLogin {
     return redirect(exchange, this.publicUrl)
   }
 
-  /** The user of a browser can remove `prompt` and `max_age` from the address. So the answer must show a new authentication. */
+  /**
+   * Whether the provider has reused a session instead of authenticating the person anew. The answer must show that, because the user of a
+   * browser can remove `prompt` and `max_age` from the address.
+   */
   #isOldSession({ sub, iat, auth_time: time }: Claims): boolean {
     const last = this.#authenticated.get(sub)
     if (typeof time !== 'number') return last !== undefined
@@ -159,7 +162,7 @@ export class OidcLogin {
     return Number(iat) - time > (time > (last ?? 0) ? LOGIN_SECONDS : REDIRECT_SECONDS)
   }
 
-  /** With details, the failure is counted and logged. */
+  /** Sends the browser back to the login page with a failure. With `details`, the failure is counted and logged. */
   async #fail(
     exchange: Exchange,
     caller: Caller,
@@ -175,7 +178,7 @@ export class OidcLogin {
     redirect(exchange, new URL(`#loginFailed=${failure}`, this.publicUrl))
   }
 
-  /** The browser comes back from another site, so this cookie cannot be strict. */
+  /** Sets the cookie of a login in progress. It cannot be `SameSite=Strict`, because the browser comes back from another site. */
   #setAttempt(exchange: Exchange, value: string, seconds: number): void {
     setCookie(exchange, 'oidc', value, { sameSite: 'lax', seconds, isSecure: this.#isSecure })
   }
@@ -195,7 +198,7 @@ function redirect({ response }: Exchange, url: URL): void {
   response.writeHead(303, { Location: url.href, 'Cache-Control': 'no-store' }).end()
 }
 
-/** The library keeps the code of the provider, or the cause, apart from its message. */
+/** The text of an error of the OpenID library, with the provider's code or the cause, which the library keeps apart from its message. */
 function reasonOf(error: unknown): string {
   const { error: code, cause } = recordOf(error)
   const detail = typeof code === 'string' ? code : cause instanceof Error ? cause.message : ''

@@ -17,7 +17,7 @@ interface Person {
   readonly name: string
   readonly iss: string
   readonly sub: string
-  /** That of the last login. */
+  /** The role that the person had at the last login. */
   readonly role: WebRole
 }
 
@@ -31,7 +31,7 @@ export class People {
     this.#all = all
   }
 
-  /** Throws `CLI_FILE_UNREADABLE`. */
+  /** Reads the file of the known people. Throws `CLI_FILE_UNREADABLE`. */
   static async open(file: string): Promise<People> {
     const all = existsSync(file) ? await readJsonFile(file) : []
     if (Array.isArray(all) && all.every(isPerson)) return new People(file, all)
@@ -42,7 +42,7 @@ export class People {
     return this.#all.map(userOf)
   }
 
-  /** Resolves when the name is on the disk. Throws `CLI_FILE_UNWRITABLE`. */
+  /** Records a person with a role, and resolves with the user when the name is on the disk. Throws `CLI_FILE_UNWRITABLE`. */
   admit(claims: Claims, role: WebRole): Promise<WebUser> {
     return this.#admissions.run(async () => {
       const { iss, sub } = claims
@@ -56,13 +56,13 @@ export class People {
     })
   }
 
-  /** The requests and approvals of a person whom the provider gives no role any more stop counting. */
+  /** Makes a viewer of a person whom the provider gives no role any more. That person's requests and approvals stop counting. */
   async demote(claims: Claims): Promise<void> {
     if (this.#all.some(({ iss, sub }) => iss === claims.iss && sub === claims.sub))
       await this.admit(claims, 'viewer')
   }
 
-  /** The name of a user with a password has no colon. */
+  /** An unused name for a new person. It begins with `oidc:`, because the name of a user with a password has no colon. */
   #freeName({
     email,
     email_verified: isVerified,

@@ -25,7 +25,7 @@ export class Provider {
   readonly #callback: URL
   #configuration: Promise<oidc.Configuration> | undefined
 
-  /** It sends nothing before the first login. */
+  /** Nothing is sent to the provider before the first login. */
   constructor(settings: OidcSettings, callback: URL) {
     this.#settings = settings
     this.#callback = callback
@@ -40,7 +40,7 @@ export class Provider {
       nonce,
       code_challenge: await oidc.calculatePKCECodeChallenge(verifier),
       code_challenge_method: 'S256',
-      // The provider may still have the session of the person who has used this browser before.
+      // A new authentication is required, because the provider may still have the session of the person who has used this browser before.
       prompt: 'login',
       max_age: '0',
     })
@@ -65,14 +65,14 @@ export class Provider {
       rolesInClaim(claims, rolesClaim, rolesPrefix).length > 0 &&
       (claims['preferred_username'] ?? claims['email']) !== undefined
     if (isComplete || configuration.serverMetadata().userinfo_endpoint === undefined) return claims
-    // By the standard, the claims of a scope are at this endpoint and not in the ID token.
+    // Missing claims are fetched from the UserInfo endpoint. By the standard, the claims of a scope are there and not in the ID token.
     return {
       ...(await oidc.fetchUserInfo(configuration, tokens.access_token, claims.sub)),
       ...claims,
     }
   }
 
-  /** Logins at the same time share one request, and the next login repeats one that has failed. */
+  /** Fetches the provider's discovery document. Logins at the same time share one request, and the next login repeats one that has failed. */
   #discover(): Promise<oidc.Configuration> {
     const { issuer, clientId } = this.#settings
     const execute = [oidc.enableNonRepudiationChecks]
@@ -96,7 +96,10 @@ export class Provider {
   }
 }
 
-/** The header is the default of the standard. A provider that does not list it gets the secret in the body. */
+/**
+ * Sends the client secret in the `Authorization` header, the default of the standard. A provider that does not list that method gets the
+ * secret in the body.
+ */
 function secretAuthentication({
   clientId,
   clientSecret,
@@ -109,7 +112,7 @@ function secretAuthentication({
         ? hasBasic === false
         : clientAuthentication === 'client_secret_post'
     if (isInBody) return oidc.ClientSecretPost(clientSecret)(server, client, body, headers)
-    // The library also escapes "-", "." and "_", which some providers do not decode.
+    // The header is built here, because the library also escapes "-", "." and "_", which some providers do not decode.
     const pair = `${encodeURIComponent(clientId)}:${encodeURIComponent(clientSecret)}`
     return headers.set('authorization', `Basic ${btoa(pair)}`)
   }

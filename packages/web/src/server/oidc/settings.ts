@@ -37,7 +37,7 @@ export interface OidcSettings {
   readonly sessionMs: number
 }
 
-/** Throws `CLI_FILE_UNREADABLE`, which names the wrong key. */
+/** Reads and checks the settings of the provider. Throws `CLI_FILE_UNREADABLE`, which names the wrong key. */
 export async function readOidcSettings(file: string): Promise<OidcSettings> {
   const given = recordOf(await readJsonFile(file))
   const refuse = (reason: string): never => {

@@ -46,7 +46,7 @@ function stopText({ b, money, exactParty, list, language }: StopWords, stop: Inv
     .join(language === 'zh' ? '' : ' ')
 }
 
-/** `undefined` for a cause that the pages do not know. */
+/** The text of a refusal in the language of the page; `undefined` for a cause that the pages do not know. */
 export function causeText(words: StopWords, refusal: Refusal): string | undefined {
   const { invoice, reason, values } = refusal
   if (invoice !== undefined && `stop_${invoice.reason}` in INVOICE_PAGE_TEXTS)

@@ -14,7 +14,7 @@ import { Loading } from '../layout.tsx'
 import { causeText, namesCommand } from './cause-text.ts'
 import { useWords } from './words.ts'
 
-/** `fallback` stands for a cause that no page knows. */
+/** Shows the cause of a refusal. `fallback` is the text for a cause that no page knows. */
 export function Cause(props: Refusal & { readonly fallback?: string }) {
   const words = useWords()
   const { b, user, language } = words
@@ -42,7 +42,7 @@ export function Cause(props: Refusal & { readonly fallback?: string }) {
 /** Shows why the service has not answered, or that its answer is loading. */
 export function Waiting({ error, isQuiet = false }: Parameters<typeof Loading>[0]) {
   const t = useText()
-  // The frame names this cause once for the whole page.
+  // That the node is silent is not repeated here: the frame around the page says it once.
   if (useIsNodeSilent() && isBcosError(error, 'SERVICE_UNAVAILABLE'))
     return isQuiet ? null : <p class="empty">{t('notKnownNow')}</p>
   if (error === undefined) return <Loading {...{ error, isQuiet }} />

@@ -6,9 +6,9 @@ import { Button, isRepeatedClick } from '../buttons.tsx'
 export function Dialog(props: {
   readonly title: string
   readonly onClose: () => void
-  /** For a form that confirms no order: its first field gets the focus, and a double click counts. */
+  /** Set for a form that confirms no order: its first field gets the focus, and a double click counts. */
   readonly isPlain?: boolean
-  /** Takes it out of sight, with all that the user has entered. */
+  /** Hides the dialog without losing what the user has entered. */
   readonly isHidden?: boolean
   readonly children: ComponentChildren
 }) {
@@ -51,7 +51,7 @@ export function CloseButton({ text }: { readonly text: string }) {
 
 export interface DialogButtonProps {
   readonly text: string
-  /** That of the dialog. Default: the text of the button. */
+  /** The title of the dialog. Default: the text of the button. */
   readonly title?: string
   readonly class?: string
 }

@@ -21,7 +21,7 @@ export function DocumentById({ id }: { readonly id: string }) {
   return <DocumentButton {...value} />
 }
 
-/** Without a name, this organisation does not have the content. */
+/** A button that opens a document in a dialog. Without a name, this organisation does not have the content, and a note says so. */
 export function DocumentButton({ id, name }: Pick<Document, 'id' | 'name'>) {
   const { b } = useWords()
   const [isOpen, setOpen] = useState(false)

@@ -17,7 +17,7 @@ import { CloseButton, Dialog, type DialogButtonProps } from './dialog.tsx'
 import { ConfirmContext, type KeptForm } from './draft-button.tsx'
 import { assetText, useWords, type Words } from './words.ts'
 
-/** The lists in a form change seldom. */
+/** How often the choices in a form are read again. They change seldom. */
 export const CHOICES_MS = 15_000
 
 /** The items of a list from which a form lets the user choose. */
@@ -30,7 +30,7 @@ export function useChoices<TPath extends 'assets' | 'balances' | 'links' | 'part
 /** Hides the dialog of a `FormButton`. A form outside one stays on its page. */
 const HideContext = createContext<(() => KeptForm) | undefined>(undefined)
 
-/** `draftOf` throws an error that says what to correct. */
+/** A form that makes a draft and asks the user to confirm it. `draftOf` throws an error that says what to correct. */
 export function DraftForm(props: {
   readonly draftOf: (values: FormValues) => Draft | Promise<Draft>
   readonly error?: unknown
@@ -82,7 +82,7 @@ export function FormButton(props: DialogButtonProps & { readonly form: Component
   )
 }
 
-/** Nothing is chosen at first, unless there is only one choice. */
+/** A menu in a form. Nothing is chosen at first, unless there is only one choice. */
 export function Choice(props: {
   readonly label: string
   readonly name: string

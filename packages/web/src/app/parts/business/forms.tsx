@@ -23,7 +23,7 @@ import { accountOf, useWords, type Words } from './words.ts'
 
 const OFFER_MINUTES = [1440, 60, 3 * 1440, 7 * 1440, 29 * 1440]
 
-/** It is absent while the service has only one account. */
+/** The menu of the member's own accounts. It is absent while the service has only one account. */
 export function AccountField({ balances }: { readonly balances: readonly Balance[] | undefined }) {
   const { b } = useWords()
   const accounts = [...new Set(balances?.map(({ account }) => account))]
@@ -44,7 +44,7 @@ export function PayForm() {
   const [parties, balances] = [useChoices('parties'), useChoices('balances')]
   const assets = balances.items?.map(({ asset }) => asset)
   const all = parties.items
-  // A member pays itself only between its accounts.
+  // A member can pay itself only if it has several accounts.
   const hasAccounts = all?.some(({ isOwn, name }) => isOwn && name.includes('/')) === true
   const draftOf = (values: FormValues): Draft => {
     const body = { to: values.text('to'), ...moneyIn(words, values, assets), ...noted(values) }
@@ -74,7 +74,7 @@ export function PayForm() {
   )
 }
 
-/** Throws unless the form has all terms, or none. */
+/** The invoice number, due date and amount in a form. Throws unless the form has all of these terms, or none. */
 function termsIn(words: Words, values: FormValues, assets: readonly Asset[] | undefined) {
   const typed = ['invoiceNumber', 'dueDate', 'amount'].map((name) => values.text(name).trim())
   if (typed.every((one) => one === '')) return {}

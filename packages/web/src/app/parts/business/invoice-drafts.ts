@@ -22,11 +22,11 @@ type Invoice = Omit<InvoiceStop, 'reason'>
 export interface Way {
   readonly text: BusinessText
   readonly draft: Draft
-  /** An order that overrides a stop is never the main one. */
+  /** Whether this way is the main choice. An order that overrides a stop never is. */
   readonly isMain: boolean
 }
 
-/** Whether the request of an order has this choice. A payment and a transfer have all but that of a whole debt. */
+/** Whether the request of this kind of order has a choice. A payment and a transfer have all choices but `paysInFull`. */
 function hasChoice(kind: Draft['kind'], choice: InvoiceChoice): boolean {
   if (choice === 'paysInFull') return kind === 'repayReceivable' || kind === 'confirmReceivable'
   if (kind === 'makeOffer') return choice === 'allowsOverpayment'
@@ -89,7 +89,7 @@ function mainWayOf({ kind, terms }: Draft, stop: InvoiceStop): Omit<Way, 'isMain
     : undefined
 }
 
-/** Each way is a new order, with a confirmation of its own. */
+/** The ways to go on after an invoice has stopped an order. Each is a new order, with a confirmation of its own. */
 export function waysOn(order: Draft, { reason, values, invoice: stop }: Refusal): readonly Way[] {
   const { kind, path, body, decision } = order
   if (decision !== undefined) return []

@@ -22,7 +22,7 @@ import { todayText, useWords } from './words.ts'
 
 const LISTED = 20
 const PAGE_MAX = 200
-/** The sums of more invoices than one page has are read this seldom. */
+/** How often the sums of the invoices are read again, if the invoices fill more than one page. */
 const SUMS_MS = 60_000
 
 const VIEWS = ['openInvoices', 'awaitingUs', 'dueInvoices', 'allInvoices'] as const
@@ -53,7 +53,7 @@ function sideOf({ owner, debtor }: Receivable): Side {
   return debtor.isOwn ? 'owed' : 'other'
 }
 
-/** A reader has no buttons, and sees all invoices of the group. */
+/** The panel of invoices. A user who only reads gets no buttons, and sees all invoices of the group. */
 export function InvoicesPanel(props: { readonly mayAct: boolean; readonly isOfGroup?: boolean }) {
   const { mayAct, isOfGroup = false } = props
   const { b } = useWords()
@@ -129,7 +129,7 @@ function totalOf(invoice: Receivable) {
   const isOwed = sideOf(invoice) === 'owed'
   if (openAmount === undefined || (!isOwed && !isConfirmed)) return []
   if (!isOwed) return { name: 'totalOwned', asset, amount: amount ?? '0' } as const
-  // A payment that is on its way can still fail.
+  // A payment that is on its way still counts as owed, because it can fail.
   const owed = sumOf([openAmount, waitingAmount])
   return { name: isConfirmed ? 'totalOwed' : 'totalAsked', asset, amount: owed } as const
 }
@@ -213,7 +213,7 @@ function Due({ invoice: { state = 'unconfirmed', dueDate } }: Props) {
   )
 }
 
-/** Only the debtor knows what is paid. */
+/** The table of the invoices of one side. Only the debtor knows what is paid. */
 function InvoiceTable(props: {
   readonly side: Side
   readonly invoices: readonly Receivable[]

@@ -12,7 +12,7 @@ export function usePaging(limit: number) {
   return { ...paging, query: { limit, cursor: paging.cursor } }
 }
 
-/** What an answer of the service may lack. */
+/** Shows a warning for each gap in an answer of the service. */
 export function Gaps({ gaps = [], gapCauses }: Pick<Page<never>, 'gaps' | 'gapCauses'>) {
   const { b } = useWords()
   return (

@@ -18,7 +18,7 @@ const SPENDING: ReadonlySet<Deed['kind']> = new Set([
   'redeem',
 ] as const)
 
-/** Only a warning, because money can arrive before the approval. A list has a check of its own. */
+/** Warns that an amount is above the balance. It is only a warning, because money can arrive before the approval. A list has a check of its own. */
 export function Shortfall(props: {
   readonly deed: Deed
   readonly balances: readonly Balance[] | undefined
@@ -51,11 +51,14 @@ export function ReceivedParts({ offer }: { readonly offer: Offer }) {
   return <p class={isShort ? 'cause notice warning' : 'cause'}>{sentences.join('')}</p>
 }
 
-/** For a dialog. It reads only once, because the dialog stays open while its order changes balances and offers. */
+/**
+ * Shows a shortfall, or the parts already received, in a dialog. It reads only once, because the dialog stays open while its order changes
+ * balances and offers.
+ */
 export function MoneyChecks({ deed }: { readonly deed: Deed }) {
   const { groupId } = useChain()
   const { kind, terms } = deed
-  // An order from before a reload may have spent its money already.
+  // An order from before a reload gets no check of the balance, because it may have spent its money already.
   const maySpend = SPENDING.has(kind) && !('confirmedMs' in deed && deed.confirmedMs !== undefined)
   const isRest = kind === 'acceptOffer' && terms.isRepayment === true
   const { value, error } = useAnswer(

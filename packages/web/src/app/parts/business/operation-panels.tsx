@@ -81,7 +81,7 @@ export function Decision(
   )
 }
 
-/** One reading serves all waiting operations. */
+/** The member's balances, read once for all waiting operations. */
 const BalancesContext = createContext<readonly Balance[] | undefined>(undefined)
 
 /** The sentence of a waiting operation, with its receivers. */

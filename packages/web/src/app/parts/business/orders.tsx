@@ -128,13 +128,13 @@ function useStage({ order, kept, onChange, onOrder }: DialogProps) {
       showAfterClosing(sent, progress, isFirst)
     }
     now.isBusy = false
-    // A reload must not send again what the user knows as not done.
+    // An order that the user has seen fail is dropped, so that a reload does not send it again.
     if (now.isOpen && progress?.outcome === 'never') kept.drop(sent)
     onChange()
   }
   const send = (): void => {
     if (life.current.isBusy) return
-    // Another tab may have sent the same while this dialog was waiting.
+    // Another tab may have sent the same order while this dialog was waiting.
     const twin = kept.twinOf(order)
     if (twin !== undefined) return onOrder(enteredAgain(twin, order))
     const isRetry = typeof stage === 'object'
@@ -221,7 +221,7 @@ function OrderDialog(props: DialogProps) {
   )
 }
 
-/** Only an order that has had no effect can be changed. */
+/** The button that returns to the form of an order. It is shown only while the order has had no effect, and so can be changed. */
 function BackButton({
   outcome,
   onBack,
@@ -237,7 +237,7 @@ function buttonOf({ decision }: Order, stage: Stage): BusinessText | undefined {
     return decision.isApproved ? 'approveIt' : 'declineIt'
   }
   const isOver = typeof stage === 'object' && stage.outcome === 'never' && stage.isFileLost !== true
-  // An invoice would stop the same order again.
+  // "Try again" is not offered after a stop by an invoice, which would stop the same order again.
   return isOver && decision === undefined && stage.cause?.invoice === undefined
     ? 'tryAgain'
     : undefined

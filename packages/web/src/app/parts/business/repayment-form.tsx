@@ -25,7 +25,7 @@ const PARTS: ReadonlySet<Way | undefined> = new Set([
 const restOf = ({ openAmount = '0', mentionedAmount = '0' }: Receivable): string =>
   differenceOf(openAmount, mentionedAmount)
 
-/** The usual way comes first. Only a hidden asset has offers, and only an unconfirmed invoice takes parts. */
+/** The ways to pay an invoice, the usual one first. Only a hidden asset has offers, and only an unconfirmed invoice takes partial payments. */
 function waysOf(invoice: Receivable, isHidden: boolean): readonly Way[] {
   const { paidAmount, waitingAmount, mentionedAmount, isConfirmed } = invoice
   if (![paidAmount, waitingAmount, mentionedAmount].some(isPositive))

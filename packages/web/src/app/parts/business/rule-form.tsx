@@ -26,7 +26,7 @@ async function loadCallers(hasProvider: boolean): Promise<readonly string[]> {
   ]
 }
 
-/** A limit of an asset that the page does not list stays as it is. */
+/** The limits of the approval rule as the form has them. A limit of an asset that the page does not list stays as it is. */
 function limitsIn(
   words: Words,
   { text }: FormValues,

@@ -23,7 +23,7 @@ const ASSETS_MS = 30_000
 type Warning = Extract<BusinessText, `warn_${string}`>
 type Fact = readonly [name: BusinessText, value: ComponentChild]
 
-/** An invoice in a draft that does not pay its amount. */
+/** The terms that describe an invoice in a draft which does not pay the invoice's amount. */
 export function owedTerms(receivable: Receivable): Terms {
   const { debtor, documentName: name, invoiceNumber, dueDate, amount, asset } = receivable
   return { debtor: debtor.name, name, invoiceNumber, dueDate, owedAmount: amount, owedAsset: asset }
@@ -158,7 +158,7 @@ const noticesOf = (terms: Terms, asset: Asset | undefined) =>
 
 const isWarning = (name: string): name is Warning => Object.hasOwn(INVOICE_PAGE_TEXTS, name)
 
-/** A choice in the terms is shown as a warning if it has a text `warn_CHOICE`. */
+/** The warnings for an order: one for each choice in its terms that has a text `warn_CHOICE`. */
 const warningsOf = (terms: Terms): readonly Warning[] =>
   Object.entries(terms)
     .flatMap(([name, value]) => (value === true ? `warn_${name}` : []))

@@ -1,5 +1,5 @@
 /**
- * A payment to another group, and what has become of each. Both are absent while the group has no link.
+ * The form for a payment to another group, and the list of such transfers with their states. Both are absent while the group has no link.
  * @module
  */
 import type { AssetLink, Transfer } from '@bcos-ts/service/internal'

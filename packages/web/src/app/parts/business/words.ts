@@ -33,7 +33,7 @@ export interface Words {
   readonly b: (name: BusinessText, values?: Parameters<Translate>[1]) => string
   /** The display name of a member, with the name of its account. */
   readonly party: (name: string | undefined) => string
-  /** The same with the fixed name, which counts, because a member can change its display name. */
+  /** Like `party`, but with the member's fixed name, which counts, because a member can change its display name. */
   readonly exactParty: (name: string | undefined) => string
   readonly money: (money: Pick<Terms, 'amount' | 'asset'>) => string
   readonly list: (items: readonly string[]) => string
@@ -68,10 +68,10 @@ export function useWords(): Words {
   }
 }
 
-// Swedish dates have the form 2027-03-31.
+// Today's date. The Swedish locale is used because it has the form 2027-03-31.
 export const todayText = (): string => new Intl.DateTimeFormat('sv').format()
 
-/** A token without a name of its own is called by its address. */
+/** The name of an asset, shortened for display. A token without a name of its own is called by its address. */
 export const assetText = (name: string): string => (isAddress(name) ? shortText(name) : cut(name))
 
 /** The account of the service that a party stands for; `undefined` for the main one. */

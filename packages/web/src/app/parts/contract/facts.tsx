@@ -9,7 +9,7 @@ import { Badge, Facts, Panel } from '../layout.tsx'
 import { Copyable, TransactionLink } from '../references.tsx'
 import { AbiOrigin } from './origin.tsx'
 
-/** What the chain says about an address, and whose word its name is. */
+/** Shows what the chain says about an address, and where its name comes from. */
 export function ContractFacts(props: {
   readonly address: string
   readonly contract: KnownContract | undefined

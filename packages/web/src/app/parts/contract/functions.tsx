@@ -60,7 +60,7 @@ interface FormProps {
   readonly item: AbiItem
 }
 
-/** The names of the parameters tell overloads apart, and so do their types. */
+/** The heading of a function's form: its name and its parameters, whose names and types tell overloads apart. */
 function Heading({ item: { name = '', inputs = [] } }: Pick<FormProps, 'item'>) {
   const parameters = inputs.map((one) => `${canonicalType(one)} ${one.name}`.trim())
   return (
@@ -72,7 +72,7 @@ function Heading({ item: { name = '', inputs = [] } }: Pick<FormProps, 'item'>) 
 }
 
 interface Reading {
-  /** `undefined` without an open key. */
+  /** The account as which the function was called; `undefined` without an open key. */
   readonly caller: string | undefined
   readonly result: Decoded | string
 }
@@ -102,7 +102,7 @@ function ReadForm({ contract, item }: FormProps) {
     const result = await call(account ?? nobody, form).catch(messageOf)
     if (latest.current === form) setReading({ caller: account?.address0x, result })
   }
-  // A result belongs to the entries with which it was read.
+  // Drops the shown result, which belongs only to the entries with which it was read.
   const forget = (): void => {
     latest.current = undefined
     setReading(undefined)

@@ -6,7 +6,7 @@ import { AddressLink } from '../references.tsx'
 
 const ORIGINS = { native: 'abiOfNative', browser: 'abiOfBrowser', token: 'abiOfStandard' } as const
 
-/** Whose word the name and the ABI of a contract are. */
+/** Says where the name and the ABI of a contract come from, such as the member that has published them. */
 export function AbiOrigin({
   contract: { origin, registration },
 }: {

@@ -58,7 +58,7 @@ function useRegistration(given: string | undefined) {
   const t = useText()
   const chain = useChain()
   const action = useAction()
-  /** From an ABI, an artifact, or build information, whose source must be that of the code. */
+  /** Takes the contract's name and ABI from an ABI, an artifact, or build information, whose source must match the code at the address. */
   const describe = async (json: string, name: string, address: string) => {
     const { abi, input } = recordOf(orNothing(() => parseJsonText(json)))
     if (input === undefined)

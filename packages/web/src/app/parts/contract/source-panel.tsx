@@ -16,10 +16,13 @@ type Files = ReadonlyMap<string, string>
 type Step = { readonly isBusy?: boolean; readonly problem?: string; readonly note?: string }
 
 const FILES_MAX = 500
-/** Browsers store about twice as many characters for a page. */
+/** The most characters of all source files together. Browsers store about twice as many for a page. */
 const CHARACTERS_MAX = 2_000_000
 
-/** `editor` has what the editor shows. Its `turn` opens it anew, because an upload or another tab can replace the file. */
+/**
+ * The source files and the one that is shown. `editor` has what the editor shows; a new `turn` reopens the editor, because an upload or
+ * another tab can replace the file.
+ */
 function useShownFile() {
   const files = useSources()
   const [chosen, show] = useState('')
@@ -40,7 +43,7 @@ export function SourcePanel({
   const t = useText()
   const { suite, client } = useChain()
   const { files, name, show, editor } = useShownFile()
-  // What is deployed must be what is shown.
+  // Each change of the sources drops the compiled result, because what is deployed must be what is shown.
   const edition = useRef(0)
   useLayoutEffect(() => {
     edition.current += 1

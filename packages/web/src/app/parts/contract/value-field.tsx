@@ -12,7 +12,7 @@ import type { FormValues } from '../form.tsx'
 import { Field } from '../layout.tsx'
 
 const DECIMALS = 18
-/** Empty, or an amount that needs neither rounding nor a guess. */
+/** Matches an empty text, or an amount that needs neither rounding nor a guess. */
 const AMOUNT = /^(?:\d{1,40}(?:\.\d{1,18})?)?$/
 
 export function ValueField({ item }: { readonly item: AbiItem | undefined }) {
@@ -31,7 +31,7 @@ function CoinField() {
   )
 }
 
-/** The same account, whose transactions carry the coins of the form. */
+/** Wraps an account so that its transactions carry the coins typed into the form. */
 export function withCoins(account: SigningAccount, { text }: FormValues): SigningAccount {
   const value = parseAmount(text('coins'), DECIMALS) ?? 0n
   return value === 0n ? account : { ...account, sign: (all) => account.sign({ ...all, value }) }

@@ -69,7 +69,7 @@ export function Details({ position }: { readonly position: number }) {
   )
 }
 
-/** Another organisation has written it, so it is shown as plain text or saved, and never rendered. */
+/** The content of a document. Another organisation has written it, so it is shown as plain text or saved, and never rendered. */
 function Content({ id }: { readonly id: string }) {
   const t = useText()
   const { client } = useChain()

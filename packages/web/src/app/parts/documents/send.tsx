@@ -16,7 +16,7 @@ const DAY_SECONDS = 86_400
 function useTerms() {
   const { client, names, hasAlliance } = useChain()
   const { value: group } = useClosedGroup()
-  // Further nodes have entries on the chain too.
+  // Whether an address is that of an organisation. Additional nodes have entries on the chain too.
   const isOrganisation = (address: string): boolean =>
     !hasAlliance ||
     names.organisations.some(({ accounts }) =>

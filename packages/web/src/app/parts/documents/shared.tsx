@@ -8,7 +8,7 @@ import { AddressLink } from '../references.tsx'
 const TONES = { waiting: 'warning', received: 'good', missing: 'bad', wrong: 'bad' } as const
 const REFRESH_MS = 2000
 
-/** Content can arrive without a new block, so the list is read again by time. */
+/** A page of the group's documents. It is read again periodically, because content can arrive without a new block. */
 export function useDocuments(before: number, limit: number): Answer<readonly ListedDocument[]> {
   const { client } = useChain()
   const list = () => new Documents({ client }).list({ before, limit })

@@ -2,7 +2,7 @@ import { textOfFile, withoutBidi } from '@bcos-ts/common/internal'
 
 export const SHOWN_BYTES_MAX = 262_144
 
-/** `undefined` for a file that is no text. */
+/** The content of a file as text; `undefined` for a file that is no text. */
 export async function textOf(blob: Blob): Promise<string | undefined> {
   if (blob.size > SHOWN_BYTES_MAX) return undefined
   try {

@@ -43,7 +43,7 @@ export function BatchButton(props: Props) {
   const [failure, setFailure] = useState<Failure>()
   const mayHaveArrived = useRef(false)
   const [isShown, showLate] = [useIsShown(), useShowLate()]
-  /** In the dialog, and so absent once that is closed. */
+  /** The element in the dialog that shows the outcome. It is absent once the dialog is closed. */
   const status = useRef<HTMLDivElement>(null)
   const isRunning = useRef(false)
   const subject = props.title ?? props.text
@@ -66,7 +66,7 @@ export function BatchButton(props: Props) {
       )
       return showLate(key, { subject, content })
     }
-    // The refusal of a repetition says nothing about an earlier attempt.
+    // Once an attempt may have arrived, the outcome stays unknown: the refusal of a repetition says nothing about an earlier attempt.
     mayHaveArrived.current ||= answer.outcome === 'unknown'
     const next: Failure = mayHaveArrived.current ? { ...answer, outcome: 'unknown' } : answer
     setFailure(next)

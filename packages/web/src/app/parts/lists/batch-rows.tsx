@@ -24,7 +24,7 @@ import { PAGE_ROWS, Paged, RowsTable } from './rows.tsx'
 import { useListText } from './words.tsx'
 
 const REFRESH_MS = 2000
-/** Each row adds this to the time between two readings. */
+/** The time that each row of a batch adds to the pause between two readings of the rows. */
 const ROW_MS = 1
 
 export const STATUSES: readonly RowStatus[] = [
@@ -39,7 +39,7 @@ export const STATUSES: readonly RowStatus[] = [
 
 const isPaid = ({ status }: ListRow): boolean => status === 'paid' || status === 'paidBefore'
 
-/** All rows. They are read again while they can change, and those of a long list less often. */
+/** All rows of a batch. They are read again while they can change, and those of a long list less often. */
 export function useBatchRows(batch: ListBatch): Answer<Page<ListRow>> {
   const { id, state, outcome, counts } = batch
   const { groupId } = useChain()
@@ -88,7 +88,7 @@ export function BatchRowsPanel(props: {
   const [t, l, words] = [useText(), useListText(), useWords()]
   const [search, setSearch] = useState('')
   const [chosen, setChosen] = useState<string>()
-  // Nobody would find the rows that are not paid among the pages of a long list.
+  // A long, incomplete batch shows its unpaid rows first. Nobody would find them among the pages of all rows.
   const isLongAndIncomplete = batch.outcome === 'incomplete' && progressOf(batch).all > PAGE_ROWS
   const filter = chosen ?? (isLongAndIncomplete ? 'unpaid' : 'all')
   const rows = answer.value?.items.filter(

@@ -44,7 +44,7 @@ function RefusalsPanel({ refusals }: Pick<ListCheck, 'refusals'>) {
   )
 }
 
-/** What paying does besides paying the totals. */
+/** Says what paying a list involves besides its totals: the rows that it replaces, and whether it needs an approval. */
 function Effects({ check: { needsApproval, replacedRows } }: Pick<Checked, 'check'>) {
   const l = useListText()
   return (

@@ -77,7 +77,7 @@ function ColumnMenus({ header }: Pick<FileParts, 'header'>) {
   )
 }
 
-/** The rare fields unfold when one of the `causes` names one of them. */
+/** The fields that say how the file of a list is read. The rare fields unfold when one of the `causes` names one of them. */
 export function ListFields({
   causes,
   sheets,

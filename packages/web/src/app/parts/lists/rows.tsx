@@ -71,7 +71,7 @@ export type ShownRow = (ListRow | Pick<ListRow, 'line'>) & {
 export function RowsTable(props: {
   readonly label: string
   readonly rows: readonly ShownRow[]
-  /** The service does not know what is paid while a file is refused or stopped. */
+  /** Whether the results of the rows are left out. The service does not know what is paid while a file is refused or stopped. */
   readonly isUndecided?: boolean
 }) {
   const { label, rows, isUndecided = false } = props

@@ -17,7 +17,10 @@ import { Panel } from '../layout.tsx'
 import { ItemTable } from '../table.tsx'
 import { useListText } from './words.tsx'
 
-/** One of the two parameters with which a stopped file is checked again. It replaces a name that the user has typed. */
+/**
+ * The user's choice for a file whose check has stopped: `continue` or `batch`, with which the file is checked again. It replaces a batch
+ * name that the user has typed.
+ */
 export type StopChoice = Pick<ListStop, 'continue' | 'batch'>
 
 function Payment({ to, amount, asset, reference }: EarlierPayment | ListRow) {

@@ -22,7 +22,7 @@ export function RecentSentences(props: {
   const { list, size } = props
   const [title, empty, page, all] = LISTS[list]
   const query: Query<PageFilter, ChainPosition> = useChain().client.index[list]
-  // A sale has two transfers.
+  // Twice as many items are read as are shown, because a sale has two transfers.
   const pages = useIndexPages(query, {}, 2 * size)
   const times = new Map(pages.items?.map(({ transactionHash, time }) => [transactionHash, time]))
   return (

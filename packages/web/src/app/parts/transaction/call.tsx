@@ -19,7 +19,7 @@ function useCall({ transaction: { input }, receipt: { to } }: FoundTransaction) 
   return { contract, call: to === NO_ADDRESS ? undefined : decodeCall(contract?.abi, input, suite) }
 }
 
-/** The called function with its arguments, and whose word that is. */
+/** Shows the called function with its arguments, and where the ABI that decodes them comes from. */
 export function InputPanel(found: FoundTransaction) {
   const t = useText()
   const { contract, call } = useCall(found)

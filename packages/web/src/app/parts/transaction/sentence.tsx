@@ -89,7 +89,7 @@ export function TransactionSentence(props: {
   const t = useText()
   const { receipt } = props
   const isBook = useContract(receipt.to)?.name === 'InvoiceBook'
-  // The book takes a token of the register only to reserve its number.
+  // A token that is created for the invoice book is left out: the book takes it from the register only to reserve its number.
   const transfers = props.transfers.filter(
     ({ from, to, tokenId }) =>
       !isBook || tokenId === null || from !== NO_ADDRESS || to !== receipt.to,
@@ -134,14 +134,14 @@ function ofTransfers(
   ]
 }
 
-/** A token can report any payer, so a signer who is not that payer is named. */
+/** Names the signer of a transaction if it is not the payer of the first transfer. A token can report any payer. */
 function Signer({ signer, first }: { readonly signer: string; readonly first: IndexedTransfer }) {
   const t = useText()
   if ([signer, NO_ADDRESS].includes(first.from)) return null
   return <> {filled(t, 'txSignedBy', { who: <PartyLink address={signer} /> })}</>
 }
 
-/** `undefined` unless the second transfer pays for the first. */
+/** The name of the sentence for two transfers that form a sale or a repayment; `undefined` unless the second transfer pays for the first. */
 function nameOfPair(
   goods: IndexedTransfer,
   price: IndexedTransfer,
@@ -159,7 +159,7 @@ function nameOfTransfer({ from, to, tokenId }: IndexedTransfer, signer: string):
   return tokenId === null ? 'txPaid' : 'txPassed'
 }
 
-/** The account of an organisation needs no digits in a sentence, and its main account no label. */
+/** A link to a party in a sentence. The account of an organisation is shown without digits, and its main account without a label. */
 function PartyLink({ address }: { readonly address: string }) {
   const [chain, contract] = [useChain(), useContract(address)]
   const { organisation = '', label = '' } = ownersOf(chain).get(address) ?? {}
@@ -189,7 +189,7 @@ function Moved({ transfer }: { readonly transfer: IndexedTransfer }) {
   )
 }
 
-/** Anybody can publish a contract under the name of the register, so the end of its address follows. */
+/** A link to a receivable. Anybody can publish a contract under the name of the register, so the end of the register's address follows. */
 function ReceivableLink({ register, id }: { readonly register: string; readonly id: string }) {
   const t = useText()
   return (

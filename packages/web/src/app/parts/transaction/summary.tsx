@@ -95,7 +95,7 @@ const CODE_TEXTS = new Map([
   [-54_001, 'codeVoteRepeated'],
 ] as const)
 
-/** Frequent codes have a translation. */
+/** Shows a result code with its meaning. Frequent codes have a translation. */
 function CodeMeaning({ code }: { readonly code: number }) {
   const t = useText()
   const name = [...CODE_TEXTS].find(([known]) => known === code)?.[1]

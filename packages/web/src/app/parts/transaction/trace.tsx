@@ -51,7 +51,7 @@ function Traced({ call, rows }: TransactionTrace) {
   )
 }
 
-/** The index knows rows by block, not by transaction. */
+/** Shows the rows that a whole block has changed. The index knows rows by block, not by transaction. */
 function RowsOfBlock({ number }: { readonly number: number }) {
   const t = useText()
   const { client } = useChain()
