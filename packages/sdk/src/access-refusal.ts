@@ -5,9 +5,9 @@
 import { isBcosError } from '@bcos-ts/common/internal'
 import type { RpcError } from './errors.ts'
 
-/** The token is missing or invalid, or it lacks the right. */
+/** The JSON-RPC error codes for a token that is missing or invalid, or lacks the right. */
 const CODES: ReadonlySet<number> = new Set([-100_020, -100_021])
-/** The refused opening of a WebSocket, or the page of a gateway. */
+/** Matches the HTTP status in the error for a refused opening of a WebSocket, or for the error page of a gateway. */
 const STATUS = /\bHTTP status 40[137]\b/
 
 /** Whether the request was refused for its token or login. */

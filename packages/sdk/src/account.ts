@@ -37,9 +37,9 @@ import { addressOf, type WithAddress0x } from './address.ts'
 
 /** Signs transactions. Its key may be outside of this process: see {@link accountOfSigner}. */
 export interface SigningAccount {
-  /** 40 digits without `0x`. Answers contain the form of {@link WithAddress0x.address0x}. */
+  /** The account's address: 40 digits without `0x`. Answers contain the form of {@link WithAddress0x.address0x}. */
   readonly address: Address
-  /** X || Y, 64 bytes. */
+  /** The public key: X || Y, 64 bytes. */
   readonly publicKey: Uint8Array
   readonly suite: CryptoSuite
   sign(fields: TransactionFields): Transaction | Promise<Transaction>
@@ -60,7 +60,7 @@ export function accountOf(secretKey: string | Uint8Array, suite: CryptoSuite): A
     ...addressesOf(keys.publicKey, suite),
     publicKey: keys.publicKey,
     suite,
-    // The mark tells a `HiddenWallet` that signing waits for nothing.
+    // The mark `isOfSdk` tells a `HiddenWallet` that signing waits for nothing.
     sign: Object.assign((fields: TransactionFields) => signTransaction(fields, keys, fast), {
       isOfSdk: true,
     }),
@@ -72,7 +72,7 @@ function addressesOf(publicKey: Uint8Array, suite: CryptoSuite) {
   return { address, address0x: addressOf(address) }
 }
 
-/** The error must not show the text. */
+/** Parses a secret key of 64 hexadecimal digits. The error must not show the text. */
 function keyOf(text: string): Uint8Array {
   const digits = bareHex(text.trim())
   if (/^[0-9a-f]{64}$/.test(digits)) return fromHex(digits)

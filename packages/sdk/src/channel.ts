@@ -28,7 +28,7 @@ import { explainFailure } from './transports/link-failure.ts'
 /** Credentials of an application, PEM text: `sdk/ca.crt`, `sdk/sdk.crt`, `sdk/sdk.key` of a chain. */
 export interface ChannelCredentials {
   readonly ca: string
-  /** Own certificate, then those above it. */
+  /** The application's own certificate, then those above it. */
   readonly certificate: string
   readonly key: string
   /**

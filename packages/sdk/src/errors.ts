@@ -16,7 +16,7 @@ export class SdkError<
   override readonly name = 'SdkError'
 }
 
-/** No answer arrived. The node may still have executed the request. */
+/** No answer to a request arrived. The node may still have executed the request. */
 export class NoConnectionError extends SdkError<
   'SDK_NO_CONNECTION',
   { readonly url: string; readonly wasSent: boolean }
@@ -373,7 +373,7 @@ export class TableError extends SdkError<
   'SDK_TABLE_ERROR',
   { readonly table: string; readonly nativeCode: number }
 > {
-  /** That of the refused transaction; `undefined` for a read. */
+  /** The receipt of the refused transaction; `undefined` for a read. */
   readonly receipt: TransactionReceipt | undefined
 
   constructor(table: string, nativeCode: number, receipt?: TransactionReceipt) {
@@ -423,7 +423,7 @@ export class RemoteCallFailedError extends SdkError<
   }
 }
 
-/** The other chain may still handle the message, or may have handled it. */
+/** No answer to a message has returned in time. The other chain may still handle the message, or may have handled it. */
 export class NoAnswerError extends SdkError<'SDK_NO_ANSWER', { readonly message: string }> {
   constructor(message: string) {
     super(
@@ -434,7 +434,7 @@ export class NoAnswerError extends SdkError<'SDK_NO_ANSWER', { readonly message:
   }
 }
 
-/** Nobody could use what is paid to this account. */
+/** A payment is refused, because nobody could use what is paid to the receiving account. */
 export class UnusableAccountError extends SdkError<
   'SDK_UNUSABLE_ACCOUNT',
   { readonly account: string; readonly isRetired: boolean; readonly successor: string | null }
@@ -449,7 +449,7 @@ export class UnusableAccountError extends SdkError<
   }
 }
 
-/** A successor can only call in the name of a retired account. */
+/** A successor has tried to deploy a contract. It can only call in the name of a retired account. */
 export class SuccessorDeploysError extends SdkError<
   'SDK_SUCCESSOR_DEPLOYS',
   { readonly account: string }

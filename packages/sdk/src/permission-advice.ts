@@ -9,7 +9,10 @@ import type { TransactionReceipt } from './receipt.ts'
 
 type Sent = Pick<TransactionReceipt, 'from' | 'to'>
 
-/** `right` is the end of the names of the console's commands, with their first argument if they have one. */
+/**
+ * The advice that only listed accounts may do an action. `right` is the end of the names of the console's commands, with their first
+ * argument if they have one.
+ */
 function listedFor(action: string, right: string, { from }: Sent): string {
   return `only listed accounts may ${action}. In the console, "list${right}" shows them, and the owner or the committee adds this one with "grant${right} ${from}"`
 }

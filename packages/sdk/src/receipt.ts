@@ -1,6 +1,6 @@
 /** A log of a receipt. */
 export interface ReceiptLog {
-  /** `0x` text. */
+  /** The contract that has emitted the log, as `0x` text. */
   readonly address: string
   readonly topics: readonly Uint8Array[]
   readonly data: Uint8Array
@@ -13,12 +13,12 @@ export interface ReceiptSummary {
   readonly transactionHash: string
   readonly transactionIndex: number
   readonly from: string
-  /** All zero for a creation. */
+  /** The receiver; all zero for a creation. */
   readonly to: string
-  /** All zero unless a contract was created. */
+  /** The address of the created contract; all zero unless a contract was created. */
   readonly contractAddress: string
   readonly gasUsed: bigint
-  /** 0 is success; see `TransactionStatus` of `@bcos-ts/protocol`. */
+  /** The status of the transaction. 0 is success; see `TransactionStatus` of `@bcos-ts/protocol`. */
   readonly status: number
   readonly output: Uint8Array
   readonly logs: readonly ReceiptLog[]

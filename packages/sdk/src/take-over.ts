@@ -44,12 +44,12 @@ interface TakeOver {
   /** The only tokens to move. Empty: all that the index lists. */
   readonly tokens: readonly string[]
   readonly confirm: (warning: string) => Promise<boolean>
-  /** The user is not asked about a contract whose code is known. */
+  /** Whether the code of a contract is known, so that the user is not asked about it. */
   readonly isKnown?: (token: string) => Promise<boolean>
   readonly show: (text: string) => void
 }
 
-/** `user` acts for the retired account. An asset that cannot move does not stop the others. */
+/** Moves the coin, tokens and NFTs of a retired account, for which `user` acts. An asset that cannot move does not stop the others. */
 export async function takeOverTokens(user: NativeUser, init: TakeOver): Promise<readonly Move[]> {
   const moves = await moveCoin(user, init.to)
   const held = await agreedTo(init, moves, (isChosen) => tokensOf(user, isChosen))
@@ -62,7 +62,7 @@ export async function takeOverTokens(user: NativeUser, init: TakeOver): Promise<
   return moves
 }
 
-/** A contract can still pay the retired account, and the thief could then take that money. */
+/** Ends the allowances of a retired account. A contract can still pay that account, and the thief of its key could then take the money. */
 export async function endAllowances(user: NativeUser, init: TakeOver): Promise<readonly Move[]> {
   const moves: Move[] = []
   const open = [...(await agreedTo(init, moves, (isChosen) => allowancesOf(user, isChosen)))]
@@ -128,7 +128,7 @@ async function moveCoin({ client, account }: NativeUser, to: string): Promise<Mo
   return [await attempt({ token: 'coin', amount: String(value) }, pay)]
 }
 
-/** The oldest come first, so that a thief delays nothing by sending new tokens. */
+/** The token balances of the account. The oldest come first, so that a thief delays nothing by sending new tokens. */
 async function tokensOf(
   { client, account }: NativeUser,
   isChosen: (token: string) => boolean,
@@ -143,7 +143,7 @@ async function tokensOf(
   return all
 }
 
-/** Those that events name, and that still hold. */
+/** The allowances of the account that events name, and that still hold. */
 async function allowancesOf(
   user: NativeUser,
   isChosen: (token: string) => boolean,
@@ -173,7 +173,7 @@ async function allowancesOf(
   return found
 }
 
-/** The amount of an ERC-20 token is read from its contract, because the index knows only its events. */
+/** Transfers one token balance. The amount of an ERC-20 token is read from its contract, because the index knows only its events. */
 async function moveToken(
   user: NativeUser,
   { token, standard, tokenId, amount }: TokenBalance,

@@ -21,7 +21,7 @@ export type SubmitMethod = 'sendRawTransaction' | 'sendRawTransactionAndGetProof
 
 /** A submitted transaction. */
 export interface Submission {
-  /** `0x` text. */
+  /** The transaction's hash, as `0x` text. */
   readonly hash: string
   /**
    * The receipt as JSON, also for a refused transaction, where everything except the status is zero. Rejects with
@@ -32,9 +32,9 @@ export interface Submission {
 
 /** Selects logs (protocol/pushes §3). */
 export interface LogFilter {
-  /** Contracts. By default every contract. */
+  /** The contracts whose logs are wanted. By default every contract. */
   readonly addresses?: readonly string[]
-  /** Up to four positions: `null` or an empty list matches everything, a list contains alternatives. */
+  /** The wanted topics at up to four positions: `null` or an empty list matches everything, a list contains alternatives. */
   readonly topics?: readonly (string | readonly string[] | null)[]
 }
 
@@ -42,17 +42,17 @@ export interface LogFilter {
 export interface EventRequest extends LogFilter {
   readonly groupId: number
   readonly fromBlock: number
-  /** Default: no end. */
+  /** The last block. Default: no end. */
   readonly toBlock?: number | undefined
 }
 
 /** Receives the results of an accepted filter. */
 export interface EventHandler {
-  /** Logs as JSON, in chain order. */
+  /** Receives logs as JSON, in chain order. */
   onLogs(logs: readonly unknown[]): void
-  /** All blocks up to `toBlock` were searched. */
+  /** Called when all blocks up to `toBlock` were searched. */
   onCompleted(): void
-  /** The filter has ended: the connection was lost, or the node refuses it now. */
+  /** Called when the filter has ended: the connection was lost, or the node refuses it now. */
   onLost(error: Error): void
 }
 
@@ -60,7 +60,7 @@ export interface EventHandler {
 export interface TopicMessage {
   readonly topic: string
   readonly payload: Uint8Array
-  /** Equal for all receivers of a message. */
+  /** The id of the message, which is equal for all its receivers. */
   readonly id: string
   /** Sends an answer; absent for messages to all subscribers. */
   readonly answer?: (payload: Uint8Array) => void

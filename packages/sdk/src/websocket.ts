@@ -19,7 +19,7 @@ import { PushLink, type PushLinkOptions } from './transports/frames/push-link.ts
 
 /** The JSON-RPC port of one node, and the timing of the connection. */
 export interface WebSocketTransportInit extends PushLinkOptions, NodeAddress {
-  /** Such as `ws://127.0.0.1:8545`. */
+  /** The URL of the port, such as `ws://127.0.0.1:8545`. */
   readonly url: string
 }
 

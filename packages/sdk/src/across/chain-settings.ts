@@ -4,7 +4,7 @@ import { Client } from '../client/client.ts'
 import { httpTransport } from '../transports/http.ts'
 
 interface ChainContracts {
-  /** Chosen by the operator, for messages and addresses. */
+  /** The name of the chain in messages and addresses, which the operator chooses. */
   readonly name: string
   /** Contracts of a relay, 40 digits; missing before `bcos-ts relay connect` has deployed them. */
   readonly messenger?: Address | undefined

@@ -12,15 +12,15 @@ import { RemoteContract } from './remote-contract.ts'
 /** Where an address leads. */
 export interface ContractPlace extends NativeUser {
   readonly chain: NamedChain
-  /** 40 digits. */
+  /** The contract's address: 40 digits. */
   readonly address: Address
-  /** Registered with the name of the contract; `undefined` for an address of digits. */
+  /** The ABI that is registered with the name of the contract; `undefined` for an address of digits. */
   readonly abi: Abi | undefined
 }
 
 const PARTS = /^([\w-]+)\.(\d{1,5})\.([^\s/]+)$/
 const DIGITS = /^(?:0x)?[0-9a-f]{40}$/i
-/** Native contracts have no code. */
+/** Matches the addresses of native contracts, which exist although they have no code. */
 const NATIVE = /^(?:0x)?0{36}/i
 
 /** Whether a text has the form `chain.group.contract`. */

@@ -15,7 +15,7 @@ import type { TransactionReceipt } from '../receipt.ts'
 import type { NativeUser } from '../services/native-contract.ts'
 import type { NamedChain } from './chain-settings.ts'
 
-/** Of `RemoteAccount.sol`. */
+/** The ABI of `RemoteAccount.sol`. */
 export const REMOTE_ACCOUNT_ABI = [
   {
     type: 'function',
@@ -71,15 +71,15 @@ export interface RemoteCallOptions {
 
 /** Result of a call that another chain has made. */
 export interface RemoteResult {
-  /** Of the transaction on the own chain. */
+  /** The receipt of the transaction on the calling chain. */
   readonly receipt: TransactionReceipt
   readonly values: readonly DecodedAbiValue[]
 }
 
 const DEADLINE_MS_DEFAULT = 300_000
-/** After the deadline, the refusal needs some time to return. */
+/** How long to wait for an answer beyond the deadline, because the other chain's refusal needs some time to return. */
 const RETURN_MS = 60_000
-/** The maximum of the messenger. */
+/** The gas limit of a remote call: the most that the messenger allows. */
 const GAS_LIMIT = 5_000_000
 const DONE = 0n
 const EXPIRED = 2n

@@ -12,12 +12,12 @@ export interface AmopMessage {
   /** The topic as subscribed, without the prefix of private topics. */
   readonly topic: string
   readonly payload: Uint8Array
-  /** Sent to all subscribers, without an answer. */
+  /** Whether the message was sent to all subscribers, and so gets no answer. */
   readonly isBroadcast: boolean
 }
 
 /**
- * The returned text or bytes are the answer to the sender. Without a return value, or after an error, there is no
+ * Receives a message. The returned text or bytes are the answer to the sender. Without a return value, or after an error, there is no
  * answer, and the node asks another subscriber after five seconds.
  */
 export type AmopHandler = (message: AmopMessage) => AmopReply | Promise<AmopReply>
@@ -35,7 +35,8 @@ export interface AmopSendOptions {
 /** How a message of a private topic is sent. */
 interface PrivateOptions {
   /**
-   * `false` sends the payload as it is, which subscribers of the official SDKs need. A client of any node can then read it.
+   * Whether the payload is encrypted. `false` sends it as it is, which subscribers of the official SDKs need. A client of any node can then
+   * read it.
    * @default true
    */
   readonly isEncrypted?: boolean
@@ -48,7 +49,7 @@ const SUFFIX_BYTES = 16
 export class AmopClient {
   readonly #push: PushTransport
   readonly #random: RandomSource
-  /** For each private topic that this client publishes. The latest call counts. */
+  /** The encrypter of each private topic that this client publishes. The latest call of `publishPrivate` counts. */
   readonly #encrypters = new Map<string, () => Promise<Encrypter>>()
 
   constructor(
@@ -179,7 +180,7 @@ async function handle(
     const reply = await handler({ topic, payload, isBroadcast: answer === undefined })
     if (reply !== undefined) answer?.(bytesOf(reply))
   } catch {
-    // The sender gets no answer. The application handles its own errors.
+    // If the handler throws, the sender gets no answer. The application handles its own errors.
   }
 }
 

@@ -1,7 +1,7 @@
-/** The SDKs for Java and TypeScript send the digits of a UUID. */
+/** Matches a challenge of the SDKs for Java and TypeScript, which send the digits of a UUID. */
 const DIGITS = /^[\da-f-]{32,}$/i
 const UUID_BYTES = 36
-/** The SDK for Go sends the bytes of a number below 2^130. */
+/** The longest challenge of the SDK for Go, which sends the bytes of a number below 2^130. */
 const NUMBER_BYTES_MAX = 17
 const SHORT_LIST = 0xc0
 
@@ -12,6 +12,6 @@ const SHORT_LIST = 0xc0
 export function isChallenge(bytes: Uint8Array): boolean {
   if (bytes.length > NUMBER_BYTES_MAX)
     return bytes.length <= UUID_BYTES && DIGITS.test(String.fromCharCode(...bytes))
-  // A transaction is an RLP list, which can follow the byte of its type.
+  // A challenge must not look like a transaction: an RLP list, which can follow the byte of its type.
   return [0, 1].every((at) => bytes[at] !== SHORT_LIST + bytes.length - at - 1)
 }

@@ -16,7 +16,7 @@ import type { TopicMessage } from '../transport.ts'
 
 export type Encrypter = (payload: Uint8Array) => {
   readonly message: Uint8Array
-  /** `undefined` for an answer that is not from a subscriber with a key. */
+  /** Decrypts the answer to the message; `undefined` for an answer that is not from a subscriber with a key. */
   readonly decryptAnswer: (answer: Uint8Array) => Uint8Array | undefined
 }
 
@@ -40,7 +40,7 @@ export function decrypter(
   let latest: TopicKey | undefined
   return (message) => {
     const header = topicHeaderOf(message.payload)
-    // The official SDKs send plain messages.
+    // A message without a header is passed on as it is, because the official SDKs send plain messages.
     if (header === undefined) return message
     const key =
       latest && equalBytes(latest.header, header) ? latest : openTopicKey(topic, header, secretKey)

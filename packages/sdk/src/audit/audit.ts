@@ -19,11 +19,11 @@ import { type TokenDetails, tokenDetails } from '../contract/token.ts'
 import { InvalidQuestionError } from './errors.ts'
 import { hasLimits, type Question, transferFilter } from './question.ts'
 
-/** Tokens whose amounts one question compares. */
+/** The most tokens whose amounts one question compares. */
 const TOKENS_MAX = 500
 
 const COIN: TokenDetails = { name: '', symbol: 'coin', decimals: 18 }
-/** The native contracts that keep money do not answer as tokens do. */
+/** The token details of the native contracts that keep money, which do not answer as tokens do. */
 const NATIVE: ReadonlyMap<string, TokenDetails> = new Map([
   [`0x${BALANCES_ADDRESS}`, COIN],
   [`0x${HIDDEN_ASSET_ADDRESS}`, { name: '', symbol: '', decimals: 0 }],
@@ -31,11 +31,11 @@ const NATIVE: ReadonlyMap<string, TokenDetails> = new Map([
 
 /** What an audit knows about a token. */
 export interface AuditedToken extends TokenDetails {
-  /** The token is frozen, or its functions exceed the limits of a call. So only the smallest units of an amount are known. */
+  /** Set if the token is frozen, or its functions exceed the limits of a call. Then only the smallest units of an amount are known. */
   readonly hasUnknownDecimals?: true
 }
 
-/** Whether the token itself is the cause. Any other failure of the node can end, and says nothing about the token. */
+/** Whether the token itself is the cause of a failed call. Any other failure of the node can end, and says nothing about the token. */
 const isUnreadable = (error: unknown): boolean =>
   isBcosError(error, 'SDK_CALL_FAILED') || hasReason(error, 'callCancelled')
 
@@ -44,10 +44,10 @@ const amountText = (amount: string, decimals: number | undefined): string =>
 
 /** Who an account belongs to. */
 export interface Owner {
-  /** Empty when it is not known. */
+  /** The name of the organisation; empty when it is not known. */
   readonly organisation: string
   readonly label: string
-  /** The organisation lets this key write, but has not labelled it. So it does not act in the name of the organisation. */
+  /** Set if the organisation lets this key write, but has not labelled it. Such a key does not act in the name of the organisation. */
   readonly isUnnamed?: boolean
 }
 
@@ -215,7 +215,7 @@ function timeOf({
   return { time: new Date(time).toJSON() ?? String(time), block: String(blockNumber) }
 }
 
-/** A failure is not kept. */
+/** The cached value of a key, which is loaded on first use. A failure is not kept. */
 function cached<T>(
   cache: Map<string, Promise<T>>,
   key: string,

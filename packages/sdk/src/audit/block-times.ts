@@ -4,7 +4,7 @@
  */
 import type { Client } from '../client/client.ts'
 
-/** In milliseconds. */
+/** The timestamp of a block, in milliseconds. */
 export const timeOfBlock = async (client: Client, block: number): Promise<number> =>
   Number((await client.getBlockHeaderByNumber(block)).timestamp)
 

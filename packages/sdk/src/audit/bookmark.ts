@@ -16,15 +16,21 @@ export const REPLACED_BLOCKS: string =
 /** What a reader stores between two pages. */
 export interface Bookmark {
   readonly nextBlock: number
-  /** `HASH-TIME-REUSED`: the block before, and the highest number that a replaced block had. A stored bookmark can lack it. */
+  /**
+   * `HASH-TIME-REUSED`: the hash and time of the block before `nextBlock`, and the highest number that a replaced block had. A stored
+   * bookmark can lack it.
+   */
   readonly stamp?: string | undefined
 }
 
 interface Continuation {
-  /** `Infinity` while the node lacks the last block that was read. */
+  /** The first block of the next page; `Infinity` while the node lacks the last block that was read. */
   readonly fromBlock: number
   readonly gap: string | undefined
-  /** A receiver ignores an id that it knows, so news get another one where a replaced block had the same number. */
+  /**
+   * The id under which news of a block are sent. A receiver ignores an id that it knows, so news get another one where a replaced block had
+   * the same number.
+   */
   readonly idOf: (id: string, block: number) => Promise<string>
   /** The bookmark of a reader that has continued up to this block. */
   readonly after: (block: number) => Promise<Bookmark>
@@ -33,9 +39,9 @@ interface Continuation {
 const hashOf = async (client: Client, block: number): Promise<string> =>
   (await client.getBlockHashByNumber(block)).slice(-HASH_DIGITS)
 
-/** For a reader that needs nothing up to this block. */
+/** The bookmark of a reader that needs nothing up to this block. */
 export async function bookmarkAfter(client: Client, block: number, reused = 0): Promise<Bookmark> {
-  // The time of a genesis block can be any number.
+  // The stamp of the genesis block has no hash and no time, because its time can be any number.
   if (block < 1) return { nextBlock: 1, stamp: `0-0-${reused}` }
   const { hash, timestamp } = await client.getBlockHeaderByNumber(block)
   return { nextBlock: block + 1, stamp: `${hash.slice(-HASH_DIGITS)}-${timestamp}-${reused}` }

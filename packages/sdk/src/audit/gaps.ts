@@ -4,7 +4,7 @@ import type { IndexGap } from '@bcos-ts/protocol/ports'
 export class GapList {
   readonly #gaps = new Map<string, IndexGap>()
 
-  /** Each page repeats the gaps of its period. Those that concern only its own items are joined by kind. */
+  /** Adds the gaps of a page. Each page repeats the gaps of its period. Gaps that concern only the page's own items are joined by kind. */
   add(gaps: readonly IndexGap[] = []): void {
     for (const gap of gaps) {
       const { kind, fromBlock, toBlock, transactionHash } = gap

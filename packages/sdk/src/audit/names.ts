@@ -2,18 +2,18 @@ import type { Owner } from './audit.ts'
 
 /** An organisation with its accounts. An account without `group` belongs to it in all groups. */
 export interface Organisation {
-  /** Empty for accounts that only have a label. */
+  /** The name of the organisation; empty for accounts that only have a label. */
   readonly name: string
   readonly displayName: string
   readonly accounts: readonly {
     readonly address: string
     readonly group?: number
     readonly label?: string
-    /** Only a former root key has set its label. It keeps that name for the past, and receives nothing by it. */
+    /** Set if only a former root key has labelled the account. The account keeps that name for the past, and receives nothing by it. */
     readonly isFormer?: boolean
-    /** The label that it has had until this time, in milliseconds since 1970. */
+    /** The label that the account has had until `timeMs`, in milliseconds since 1970. */
     readonly removedLabel?: { readonly label: string; readonly timeMs: number }
-    /** Names of other organisations that have registered it too. */
+    /** Names of other organisations that have registered the account too. */
     readonly sharedWith?: readonly string[]
   }[]
 }
@@ -32,7 +32,7 @@ export function ownersIn(
   const owners = new Map<string, NamedOwner>()
   for (const { name, displayName, accounts } of organisations) {
     for (const { address, group, label = '', sharedWith = [] } of accounts) {
-      // Nobody has a key of the zero address or of a native contract.
+      // The zero address and native contracts get no owner, because nobody has their keys.
       if ((group ?? groupId) !== groupId || /^0x0{32}/.test(address)) continue
       const names = [name, ...sharedWith]
       const first = owners.get(address) ?? {

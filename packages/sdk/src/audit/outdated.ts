@@ -5,7 +5,7 @@
 import { messageOf, sleep, type Timers } from '@bcos-ts/common/internal'
 import type { Client } from '../client/client.ts'
 
-/** A healthy node hears of a block shortly before it has it. */
+/** The pauses in which a node can catch up with a block. A healthy node hears of a block shortly before it has it. */
 const CATCH_UP_PAUSES_MS = [50, 150, 300, 500, 1000]
 
 /** Gives a node or its index a moment to reach a block. Resolves with the height that `read` reports last. */
@@ -24,7 +24,8 @@ export async function heightSoon(
 
 /** A warning if the node is behind its group, or hears too few sealers to know that. */
 export function whyOutdated(client: Client, timers: Timers): Promise<string | undefined> {
-  // A node that has left the group refuses these requests, and still answers queries about its past.
+  // A failure is a warning too: a node that has left the group refuses the requests for its state, and still answers queries about its
+  // past.
   return compareWithGroup(client, timers).catch(
     (error: unknown) =>
       `this answer may be out of date: the node does not report its state (${messageOf(error)})`,
@@ -41,7 +42,8 @@ async function compareWithGroup(client: Client, timers: Timers): Promise<string 
   const heard = sealers.filter(
     (id) => id === nodeId || peers.some((peer) => peer.nodeId === id),
   ).length
-  // The other half cannot make a block. One of two sealers can have been restored from a backup, so it needs the other.
+  // The node must hear half of the sealers, because the other half cannot make a block. Of two sealers it must hear both: one can have been
+  // restored from a backup.
   const needed = Math.max(
     Math.ceil(sealers.length / 2),
     sealers.includes(nodeId) ? Math.min(2, sealers.length) : 0,

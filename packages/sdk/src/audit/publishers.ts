@@ -4,8 +4,8 @@ import type { CnsEntry } from '../services/cns.ts'
 import { type Organisation, ownersIn } from './names.ts'
 
 /**
- * Any member of an alliance can add a version to any name of the CNS. So the latest version has the name only if the member that
- * has published the first one has published it too. Otherwise this says why the name is ambiguous.
+ * Why a name of the CNS is ambiguous, if it is. Any member of an alliance can add a version to any name, so the latest version has the name
+ * only if the member that has published the first one has published it too.
  */
 export async function disputeOfName(
   client: Client,
@@ -20,7 +20,7 @@ export async function disputeOfName(
     const found = await client.index
       .address({ address: `0x${bareHex(address)}` })
       .catch((error: unknown) => {
-        // The node has no index.
+        // An RPC error means that the node has no index, and leaves the publisher unknown.
         if (!isBcosError(error, 'SDK_RPC_ERROR')) throw error
       })
     const { sender = '', name: published } = found?.registration ?? {}

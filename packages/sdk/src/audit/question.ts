@@ -15,7 +15,7 @@ const UINT_MAX = 2n ** 256n - 1n
 const TIME =
   /^(\d{4})[-/.年](\d\d?)[-/.月](\d\d?)日?(?:[T ]\s*(\d\d?):(\d\d)(?::(\d\d)(?:[.,](\d{1,9}))?)?)?\s*(Z|(?:UTC|GMT)|(?:UTC|GMT)?[+-]\d\d(?::?\d\d)?)?$/i
 
-/** All texts may be empty. */
+/** An auditor's question as people type it. All texts may be empty. */
 export interface Question {
   /** The accounts of an organisation, or single ones. */
   readonly accounts?: readonly string[] | undefined
@@ -87,7 +87,7 @@ function timeOf(
     )
   }
   if (fraction === undefined) return { first: msOf(0), last: msOf(1) - 1 }
-  // Blocks have whole milliseconds.
+  // A finer fraction is rounded, because blocks have whole milliseconds.
   const ms = (filler: string): number => msOf(0) + Number(fraction.padEnd(3, filler).slice(0, 3))
   return { first: ms('0') + Number(/[1-9]/.test(fraction.slice(3))), last: ms('9') }
 }
@@ -109,7 +109,7 @@ function amountOf(name: 'min' | 'max', question: Question, decimals: number): st
 export const hasLimits = ({ min, max }: Question): boolean =>
   (given(min) ?? given(max)) !== undefined
 
-/** `decimals` has the tokens to which the limits apply. */
+/** The filter of the index for a question about payments. `decimals` has the tokens to which the limits apply. */
 export function transferFilter(
   question: Question,
   decimals: ReadonlyMap<string, number | undefined>,

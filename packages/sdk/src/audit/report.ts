@@ -58,7 +58,10 @@ export async function* csvParts(
   for (const line of gaps?.lines ?? []) yield { text: csvLine([line, ...empty]), count: 0 }
 }
 
-/** With one event in the filter, each of its arguments also has a column, so that a spreadsheet can add them. */
+/**
+ * Returns the function that makes the report row of an event. With one event in the filter, each of its arguments also has a column, so
+ * that a spreadsheet can add them.
+ */
 export function eventRows(
   audit: Audit,
   { event }: EventFilter,

@@ -29,7 +29,7 @@ export class ChainInfo {
     return (await this.version()).isGuomi ? guomiSuite : standardSuite
   }
 
-  /** Failures are not cached: the next call requests again. */
+  /** The node's version, requested once. Failures are not cached: the next call requests again. */
   version(): Promise<ClientVersion> {
     this.#version ??= this.#ask().catch((error: unknown) => {
       this.#version = undefined

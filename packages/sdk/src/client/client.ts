@@ -57,16 +57,16 @@ import { type Pace, pacedTransport, paceOf } from './paced-transport.ts'
 import { isPermanent } from './refusal.ts'
 import { type SubmitOptions, Submitter, type TransactOptions } from './submitter.ts'
 
-/** Options of the caller. */
+/** The options of a {@link Client}. */
 export interface ClientInit {
   readonly transport: Transport
   /**
    * @default 1
    */
   readonly groupId?: number
-  /** Default: requested from the node once. */
+  /** The id of the chain. Default: requested from the node once. */
   readonly chainId?: number | bigint
-  /** Default: requested from the node once. */
+  /** The hash and signature scheme of the chain. Default: requested from the node once. */
   readonly suite?: CryptoSuite
   /**
    * Time limit for a receipt. Outages within it cause no error. It starts when the rate has let the transaction pass.
@@ -74,8 +74,8 @@ export interface ClientInit {
    */
   readonly receiptTimeoutMs?: number
   /**
-   * Requests wait in a queue when a node refuses them for its rate. They fail when the node has accepted none for this
-   * time, or for two minutes if it does not say how long to wait. With 0 they fail at once.
+   * Time limit for requests that wait in the queue because a node refuses them for its rate. They fail when the node has accepted none for
+   * this time, or for two minutes if it does not say how long to wait. With 0 they fail at once.
    * @default 1_200_000
    */
   readonly rateTimeoutMs?: number
@@ -97,7 +97,7 @@ export interface ClientInit {
 
 /** Content of a transaction. The client adds nonce, limits, chain and group. */
 export interface OutgoingTransaction {
-  /** Without a recipient, the transaction creates a contract. */
+  /** The recipient. Without one, the transaction creates a contract. */
   readonly to?: Address
   readonly data: Uint8Array
   /** Bytes that the chain stores and ignores. */
@@ -106,7 +106,7 @@ export interface OutgoingTransaction {
 
 /** The undecoded result of a read-only call, and the height at which the node executed it. */
 export interface CallAnswer {
-  /** 0 is success. */
+  /** The status of the call; 0 is success. */
   readonly status: number
   readonly output: Uint8Array
   readonly blockNumber: number
@@ -114,7 +114,7 @@ export interface CallAnswer {
 
 const RECEIPT_TIMEOUT_MS_DEFAULT = 30_000
 const POLL_MS_DEFAULT = 1000
-/** The maximum is 1000 blocks. Half of it allows for nodes that are behind. */
+/** How far the block limit of a new transaction is ahead of the height. The maximum is 1000 blocks; half of it allows for nodes that are behind. */
 const BLOCK_LIMIT_AHEAD = 500
 const GAS = 300_000_000n
 const NONCE_BYTES = 31
@@ -278,7 +278,7 @@ export class Client extends GroupQueries {
       try {
         return await this.#submitter.transact(signed, { signedAt, beforeResend })
       } catch (error) {
-        // Sealers would refuse the same call again.
+        // A permanent refusal is not signed again, because sealers would refuse the same call again.
         if (!isNeverCommitted(error) || isPermanent(Number(error.details.status))) throw error
         const { never } = error.details
         const hasWaited = this.#pace.queuedCount > queuedCount
@@ -334,10 +334,11 @@ export class Client extends GroupQueries {
     const { to, data, extraData } = content ?? old
     const signed = await account.sign({
       nonce,
-      // Pools refuse the hash of a dropped transaction. No group charges this field, so it makes the bytes differ.
+      // A random gas price makes the bytes differ, because pools refuse the hash of a dropped transaction. No group charges this field.
       gasPrice: GAS + bytesToBigInt(this.random.bytes(4)),
       gas,
-      // With a later limit, nodes could forget the nonce of the first one while the second is still valid.
+      // The replacement keeps the block limit. With a later one, nodes could forget the nonce of the first transaction while the second is
+      // still valid.
       blockLimit,
       to,
       value: transaction === undefined ? value : 0n,
@@ -346,7 +347,7 @@ export class Client extends GroupQueries {
       groupId,
       extraData,
     })
-    // The account of a successor has another address than its key.
+    // The senders of both signatures are compared, because the account of a successor has another address than its key.
     if (old.sender(suite) !== signed.sender(suite)) {
       throw new InvalidReplacementError(to0x(old.hash), 'another account has signed it')
     }
@@ -382,7 +383,8 @@ export class Client extends GroupQueries {
   async call(from: Address, to: Address, data: Uint8Array): Promise<CallAnswer> {
     data = copyOfArgument(data, 'data')
     const answer = await this.#call(from, to, data)
-    // C++ nodes do not execute a call from the zero address, and report no error. A committee can also freeze that address.
+    // A call from the zero address may be repeated from a random one: C++ nodes do not execute it, and report no error. A committee can
+    // also freeze that address.
     const isEmpty = answer.status === 0 && answer.output.length === 0
     const isFrozen = answer.status === TransactionStatus.accountFrozen
     if (!(isEmpty || isFrozen) || !/^(?:0x)?0{40}$/.test(from)) return answer
@@ -432,7 +434,7 @@ export class Client extends GroupQueries {
     return this.#keep((parts) => new EventWatch({ ...parts, logs: padded, onLogs }, options))
   }
 
-  /** Subscriptions end with the client. */
+  /** Starts a subscription and remembers it, so that it ends with the client. */
   #keep(start: (parts: WatchParts) => Subscription): Subscription {
     const reads = this.#reads
     const onOver = (): void => {
@@ -471,7 +473,7 @@ function transportOf(init: ClientInit): Transport {
   return verifiedTransport({ transport, groupId, verify, chain: new ChainInfo(transport, init) })
 }
 
-/** Shared by all clients of one chain. */
+/** The state that all clients of one chain share. */
 interface ClientShared {
   readonly node: NodeApi
   readonly chain: ChainInfo

@@ -34,7 +34,10 @@ import { type KnownTransaction, withUnknownOutcome } from './unknown-outcome.ts'
 
 /** Pause after a failure. */
 const RETRY_MS = 500
-/** Without pushed receipts, only the answer to the same bytes shows that a pool has lost them. The interval doubles. */
+/**
+ * The first interval at which a waiting transaction is sent again; it doubles. Without pushed receipts, only the answer to the same bytes
+ * shows that a pool has lost them.
+ */
 const PROBE_FIRST_MS = 1000
 const PROBE_MAX_MS = 8000
 
@@ -49,7 +52,7 @@ export interface DeliveryParts {
 }
 
 export interface DeliveryInit<T> {
-  /** Without `raw`, the delivery only waits. */
+  /** The transaction to deliver. Without its `raw` bytes, the delivery only waits. */
   readonly transaction: KnownTransaction
   /** Whether a node may have the transaction already. */
   readonly wasSent: boolean
@@ -57,7 +60,7 @@ export interface DeliveryInit<T> {
   readonly readPushed: (json: unknown) => T
   /** Requests the result; `undefined` while the transaction is in no block. */
   readonly request: (hash: string) => Promise<T | undefined>
-  /** Gives a request that sends the transaction its turn. A connection with pushes keeps the order by itself. */
+  /** Runs a request that sends the transaction when it is that transaction's turn. A connection with pushes keeps the order by itself. */
   readonly inTurn?: (send: () => Promise<unknown>) => Promise<unknown>
   /** Starts the search for the nonce. Absent without `raw`. */
   readonly search?: () => NonceSearch
@@ -75,16 +78,16 @@ export class Delivery<T> {
   readonly #parts: DeliveryParts
   readonly #init: DeliveryInit<T>
   #deadlineMs: number
-  /** Becomes that of another transaction with the same nonce, when that one is the result. */
+  /** The hash whose result is awaited. It becomes that of another transaction with the same nonce, when that one is the result. */
   #hash: string
   #search: NonceSearch | undefined
   #probeMs = PROBE_FIRST_MS
   #probeAtMs = Infinity
-  /** A pool may have the transaction, so it is worth waiting. */
+  /** Whether a pool may have the transaction, so that it is worth waiting. */
   #mayBeKnown: boolean
-  /** A node has the transaction and will not push its receipt. */
+  /** Whether the receipt must be requested: a node has the transaction and will not push its receipt. */
   #isPolling: boolean
-  /** Also after an outage, in which the node may have lost its pool. */
+  /** Whether the transaction must be sent: at first, and after an outage, in which the node may have lost its pool. */
   #mustSend = true
   #hasAskedTwice = false
   #hasSubmitted = false
@@ -134,7 +137,7 @@ export class Delivery<T> {
     }
   }
 
-  /** The watch does not look for another transaction with the same nonce. */
+  /** Whether the receipt watch will report the transaction's block. The watch does not look for another transaction with the same nonce. */
   #isWatched(waiter: Waiter): boolean {
     return waiter.isShared() && this.#hash === this.#init.transaction.hash
   }
@@ -158,7 +161,7 @@ export class Delivery<T> {
     if (!this.#mayBeKnown || !isTemporary(error)) throw this.#unknown(error)
   }
 
-  /** A node that has dropped the transaction says so instead of a receipt. */
+  /** Requests the result. A node that has dropped the transaction says so instead of sending a receipt. */
   async #request(): Promise<T | undefined> {
     try {
       return await this.#init.request(this.#hash)
@@ -194,7 +197,7 @@ export class Delivery<T> {
     )
   }
 
-  /** Present while a verifying client waits for the block of the transaction to become final. */
+  /** Why the receipt is held back, while a verifying client waits for the block of the transaction to become final. */
   #whyHeldBack(): Error | undefined {
     return whyHeldBack(this.#parts.queries.transport, this.#hash)
   }
@@ -203,7 +206,7 @@ export class Delivery<T> {
     return withUnknownOutcome(error, this.#init.transaction)
   }
 
-  /** The result, if it is known without polling. */
+  /** Sends the transaction, and returns the result if it is known without polling. */
   async #send(): Promise<T | undefined> {
     const { raw } = this.#init.transaction
     const { clock } = this.#parts
@@ -221,11 +224,14 @@ export class Delivery<T> {
     this.#mayBeKnown = true
     this.#isPolling = true
     if (json !== undefined) return this.#init.readPushed(json)
-    // Pools give this answer also for a transaction that they have dropped.
+    // Pools answer `alreadyInChain` also for a transaction that they have dropped.
     return status === TransactionStatus.alreadyInChain ? this.#settle() : undefined
   }
 
-  /** A pause ends by itself. The last attempt before the time limit reports the refusal. */
+  /**
+   * Whether a refused transaction is sent again. The pause of a sender ends by itself. The last attempt before the time limit reports the
+   * refusal.
+   */
   #isWorthRepeating(reason: string): boolean {
     if (this.#deadlineMs - this.#parts.clock.nowMs() < 2 * RETRY_MS) return false
     if (reason.startsWith('SenderPaused')) return true
@@ -270,7 +276,7 @@ export class Delivery<T> {
     }
   }
 
-  /** The time that the first submission waits for the rate does not count towards the deadline. */
+  /** Runs a submission. The time that the first one waits for the rate does not count towards the deadline. */
   async #pastQueue<TAnswer>(submit: () => Promise<TAnswer>): Promise<TAnswer> {
     const { clock, pace } = this.#parts
     const [startMs, { queuedCount }] = [clock.nowMs(), pace]
@@ -283,10 +289,10 @@ export class Delivery<T> {
     }
   }
 
-  /** A node also refuses a transaction that is in a block, for its nonce or its block limit. */
+  /** Finds out what a refusal means. A node also refuses a transaction that is in a block, for its nonce or its block limit. */
   async #afterRefusal(status: number, reason: string | undefined): Promise<T | undefined> {
     const wasInDoubt = this.#mayBeKnown
-    // A full pool is no reason to read blocks.
+    // Blocks are searched only if the refusal suggests that the chain has decided. A full pool is no reason to read them.
     const isWorthSearch = mayBeSettled(status) || (wasInDoubt && isPermanent(status))
     if (wasInDoubt || isWorthSearch) {
       this.#mayBeKnown = true
@@ -294,20 +300,21 @@ export class Delivery<T> {
       if (result !== undefined || (isWorthSearch && (await this.#isCommitted()))) return result
       if (this.#whyHeldBack() !== undefined) return undefined
       if (wasInDoubt && !isPermanent(status)) {
-        // Another node, or this one with a full pool, may have the earlier copy.
+        // The delivery goes on, because another node, or this one with a full pool, may have the earlier copy of the transaction.
         this.#mustSend = true
         return undefined
       }
     }
     if (status === TransactionStatus.transactionRefused) {
-      // The news of a removal can be faster than its block, when another node or thread answers the requests.
+      // The chain is checked again after a pause: the news of a removal from the pool can be faster than its block, when another node or
+      // thread answers the requests.
       await sleep(this.#parts.timers, RETRY_MS)
       if (await this.#isCommitted()) return undefined
     }
     throw new TransactionRefusedError(this.#hash, status, reason)
   }
 
-  /** `undefined` after the time limit. */
+  /** The result of a promise, or `undefined` after the time limit. */
   #inTime(promise: Promise<unknown>): Promise<unknown> {
     return new Promise((resolve, reject) => {
       const leftMs = Math.max(0, this.#deadlineMs - this.#parts.clock.nowMs())

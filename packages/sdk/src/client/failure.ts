@@ -5,7 +5,7 @@ import type { FailureReason } from '../errors.ts'
 
 const WORD = 32
 const SELECTOR = 4
-/** Addresses below this belong to native contracts (protocol/native-contracts §1). */
+/** Matches the addresses of native contracts (protocol/native-contracts §1). */
 const NATIVE_ADDRESS = /^0{36}[0-9a-f]{4}$/
 
 /**

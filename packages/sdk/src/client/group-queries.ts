@@ -49,11 +49,11 @@ import { type OwnMethodCalls, ownMethodCalls } from './own-methods.ts'
 /** Selects receipts of a block. */
 export interface ReceiptRange {
   /**
-   * Position of the first.
+   * Position of the first receipt in the block.
    * @default 0
    */
   readonly from?: number
-  /** Default: all remaining ones. */
+  /** The number of receipts. Default: all remaining ones. */
   readonly count?: number
 }
 
@@ -116,7 +116,7 @@ export class GroupQueries {
     return this.#texts('getEpochSealersList')
   }
 
-  /** Sealers and observers. */
+  /** The node ids of the group's sealers and observers. */
   async getGroupPeers(): Promise<readonly string[]> {
     return this.#texts('getGroupPeers')
   }
@@ -129,7 +129,7 @@ export class GroupQueries {
     return this.#ask('getSyncStatus', readSyncStatus)
   }
 
-  /** The stored value; empty when it was never set. */
+  /** The stored value of a setting of the group; empty when it was never set. */
   async getSystemConfigByKey(key: string): Promise<string> {
     return this.#ask('getSystemConfigByKey', readText, key)
   }
@@ -170,7 +170,7 @@ export class GroupQueries {
     return this.#ask('getPendingTxSize', readNumber)
   }
 
-  /** Empty when there is no contract. */
+  /** The code at an address; empty when there is no contract. */
   async getCode(address: Address): Promise<Uint8Array> {
     return this.#ask('getCode', readBytes, address0x(address))
   }
@@ -183,7 +183,7 @@ export class GroupQueries {
     return this.#ask('getBlockByHash', readBlock, hash0x(hash), false)
   }
 
-  /** With complete transactions and the signatures of the sealers. */
+  /** A block with complete transactions and the signatures of the sealers. */
   async getFullBlock(block: BlockName): Promise<FullBlockView> {
     const [method, name] = named(block, 'getBlockByNumber', 'getBlockByHash')
     return this.#ask(method, readFullBlock, name, true)
@@ -197,17 +197,17 @@ export class GroupQueries {
     return this.#ask('getBlockHeaderByHash', readHeader, hash0x(hash), withSignatures)
   }
 
-  /** `0x` text. */
+  /** The hash of a block, as `0x` text. */
   async getBlockHashByNumber(number: number): Promise<string> {
     return this.#ask('getBlockHashByNumber', readText, quantity(number))
   }
 
-  /** `undefined` before the transaction is in a block. */
+  /** The transaction with a hash; `undefined` before it is in a block. */
   async getTransactionByHash(hash: string): Promise<MinedTransaction | undefined> {
     return this.#perhaps('getTransactionByHash', hash, readMinedTransaction)
   }
 
-  /** An invalid position fails with -40005. */
+  /** The transaction at a position of a block. An invalid position fails with -40005. */
   async getTransactionByBlockHashAndIndex(hash: string, index: number): Promise<MinedTransaction> {
     return this.#ask(
       'getTransactionByBlockHashAndIndex',
@@ -229,7 +229,7 @@ export class GroupQueries {
     )
   }
 
-  /** `undefined` before the transaction is in a block. */
+  /** The receipt of a transaction; `undefined` before the transaction is in a block. */
   async getTransactionReceipt(hash: string): Promise<TransactionReceipt | undefined> {
     return this.#perhaps('getTransactionReceipt', hash, readReceipt)
   }
@@ -242,12 +242,12 @@ export class GroupQueries {
     return this.#perhaps('getTransactionTrace', hash, readTrace)
   }
 
-  /** The proof refers to the transactions root of the block: see `verifyTransactionProof`. */
+  /** A transaction with a proof that refers to the transactions root of its block: see `verifyTransactionProof`. */
   async getTransactionByHashWithProof(hash: string): Promise<ProvenTransaction | undefined> {
     return this.#perhaps('getTransactionByHashWithProof', hash, readProvenTransaction)
   }
 
-  /** The proof refers to the receipts root of the block: see `verifyReceiptProof`. */
+  /** A receipt with a proof that refers to the receipts root of its block: see `verifyReceiptProof`. */
   async getTransactionReceiptByHashWithProof(hash: string): Promise<ProvenReceipt | undefined> {
     return this.#perhaps('getTransactionReceiptByHashWithProof', hash, readProvenReceipt)
   }

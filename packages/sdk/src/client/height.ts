@@ -2,9 +2,9 @@ import type { Clock } from '@bcos-ts/common'
 import type { PushTransport } from '../transport.ts'
 import type { GroupQueries } from './group-queries.ts'
 
-/** Sufficiently recent for a block limit 500 blocks ahead. */
+/** How long a requested height is used. That is recent enough for a block limit 500 blocks ahead. */
 const ASKED_MS = 2000
-/** A notification may be lost, so the height is requested after this time without one. */
+/** How long a pushed height is used. A notification may be lost, so the height is requested after this time without one. */
 const TOLD_MS = 15_000
 
 /** The height of a group, from notifications where nodes can push, otherwise by requests. */
@@ -14,7 +14,7 @@ export class HeightTracker {
   readonly #clock: Clock
   #height = -1
   #knownAtMs = Number.NEGATIVE_INFINITY
-  /** Transactions that are signed at the same time share this request. */
+  /** The running request for the height. Transactions that are signed at the same time share it. */
   #request: Promise<number> | undefined
   #unsubscribe: (() => void) | undefined
 
@@ -41,7 +41,7 @@ export class HeightTracker {
     this.#unsubscribe = undefined
   }
 
-  /** A node that is behind does not decrease the height. */
+  /** Notes a reported height. A node that is behind does not decrease the known one. */
   #learn(height: number): void {
     this.#height = Math.max(this.#height, height)
     this.#knownAtMs = this.#clock.nowMs()

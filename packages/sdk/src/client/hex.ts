@@ -1,7 +1,7 @@
 import { bareHex, textArgument, unsignedArgument } from '@bcos-ts/common/internal'
 import type { Address } from '@bcos-ts/protocol'
 
-/** `0x` and the minimum number of digits. */
+/** A number as a JSON-RPC quantity: `0x` and the minimum number of digits. */
 export function quantity(value: number | bigint): string {
   return `0x${unsignedArgument(value, 'a block number or index').toString(16)}`
 }

@@ -1,9 +1,9 @@
 import { type Timers, toHex } from '@bcos-ts/common'
 import { NativeNumber } from '@bcos-ts/protocol/internal/contracts'
 
-/** A step that hangs delays the next one by this time. Another order costs new proofs, but no money. */
+/** The longest time for which a step that hangs delays the next one. Another order of the payments costs new proofs, but no money. */
 const TURN_MS = 1000
-/** The paying account is the second argument of a call. */
+/** Where the paying account starts in the data of a call, whose second argument it is. */
 const PAYER_START = 48
 const PAYER_END = 68
 
@@ -19,7 +19,10 @@ export class HiddenOrder {
     this.#timers = timers
   }
 
-  /** Runs a step after that of the payer's previous transaction. For any other contract, it runs at once. */
+  /**
+   * Runs a step of a hidden payment after that of the payer's previous transaction. For a transaction to any other contract, the step runs
+   * at once.
+   */
   run<T>(
     { to, data }: { readonly to?: string | undefined; readonly data: Uint8Array },
     step: () => Promise<T>,

@@ -39,7 +39,7 @@ export function indexOf(queries: {
   }
 }
 
-/** Programs without types pass amounts as `bigint`. */
+/** A JSON replacer that writes a `bigint` as text. Programs without types pass amounts as `bigint`. */
 const asText = (_: string, value: unknown): unknown =>
   typeof value === 'bigint' ? String(value) : value
 

@@ -9,7 +9,7 @@ interface ByteWriter {
   write(bytes: Uint8Array): Promise<void>
   close(): Promise<void>
 }
-/** Provided by Node and browsers. */
+/** The stream that decompresses, as Node and browsers provide it. */
 declare class DecompressionStream {
   constructor(format: 'deflate')
   readonly readable: { getReader(): ByteReader }
@@ -17,7 +17,7 @@ declare class DecompressionStream {
 }
 declare function atob(text: string): string
 
-/** More than any block can contain. Larger text is an attack. */
+/** The largest size of decompressed text. It is more than any block can contain, so larger text is an attack. */
 const TEXT_BYTES_MAX = 268_435_456
 
 /** Decodes base64 of zlib data (RFC 1950). Throws `SDK_INVALID_ANSWER`. */

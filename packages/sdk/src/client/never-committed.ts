@@ -12,8 +12,8 @@ export interface NeverCommitted extends BcosError {
   readonly details: ErrorDetails & {
     readonly hash: string
     /**
-     * `expired`: its block limit has passed. `nonceUsed`: a transaction of another account has used its nonce. `replaced`:
-     * another transaction of the same account has.
+     * Why the transaction will never be committed. `expired`: its block limit has passed. `nonceUsed`: a transaction of another account has
+     * used its nonce. `replaced`: another transaction of the same account has.
      */
     readonly never: 'expired' | 'nonceUsed' | 'replaced'
     /** Hash of the committed transaction with its nonce. */
@@ -26,7 +26,10 @@ export function isNeverCommitted(error: unknown): error is NeverCommitted {
   return isBcosError(error, 'SDK_TRANSACTION_REFUSED') && error.details['never'] !== undefined
 }
 
-/** Beside C++ sealers, a leader uses the nonce of a transaction that it refuses. `refusal` is then the cause. */
+/**
+ * Makes the error of a transaction that will never be committed. Beside C++ sealers, a leader uses the nonce of a transaction that it
+ * refuses; `refusal` is then the cause.
+ */
 export function neverCommitted(
   hash: string,
   use: NonceUse,

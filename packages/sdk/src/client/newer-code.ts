@@ -3,7 +3,10 @@ import { TransactionStatus as Status, ZERO_ADDRESS } from '@bcos-ts/protocol/int
 import { newerInstructionIn } from '@bcos-ts/protocol/internal/ethereum'
 import type { TransactionReceipt } from '../receipt.ts'
 
-/** The stack is checked before a run of instructions, so an unknown one can appear as a missing value. */
+/**
+ * The statuses that an unknown instruction can cause. The stack is checked before a run of instructions, so an unknown one can appear as a
+ * missing value.
+ */
 const SYMPTOMS: ReadonlySet<number> = new Set([Status.badInstruction, Status.stackUnderflow])
 
 /** The first instruction of a failed deployment that 2.x does not have. */

@@ -10,7 +10,7 @@ import {
 import { GroupManagement } from '../services/group-management.ts'
 import { type OwnMethodCalls, ownMethodCalls } from './own-methods.ts'
 
-/** Nodes ignore the group of these methods, but some require one. */
+/** The group passed to methods about the node. Nodes ignore it, but some require one. */
 const ANY_GROUP = 1
 
 /** Requests about the node itself: version, neighbours, groups (protocol/json-rpc §7, §15). */
@@ -54,12 +54,12 @@ export class NodeApi extends GroupManagement {
     return readList(method, await this.transport.request(method, []), readText)
   }
 
-  /** A refusal is returned as a code with a message. */
+  /** Adds addresses that the node dials. A refusal is returned as a code with a message. */
   addPeers(endpoints: readonly string[]): Promise<ManagementAnswer> {
     return this.#change('addPeers', endpoints)
   }
 
-  /** Existing connections stay open. */
+  /** Removes addresses that the node dials. Existing connections stay open. */
   erasePeers(endpoints: readonly string[]): Promise<ManagementAnswer> {
     return this.#change('erasePeers', endpoints)
   }

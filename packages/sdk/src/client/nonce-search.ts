@@ -15,7 +15,7 @@ import type { GroupQueries } from './group-queries.ts'
 
 /** Blocks that are requested at once. */
 const BATCH = 8
-/** A leader can cancel many transactions of a client with one block, which is then read once. */
+/** The number of blocks whose nonces are cached. A leader can cancel many transactions of a client with one block, which is then read once. */
 const CACHED_BLOCKS = 2 * BATCH
 const NUMBERS = ['blockLimit', 'gas', 'gasPrice', 'value'] as const
 
@@ -44,7 +44,7 @@ export class BlockNonces {
     }))
   }
 
-  /** The nonce of an Ethereum transaction belongs to its sender. */
+  /** Reads the nonces of a block. Ethereum transactions are left out, because the nonce of such a transaction belongs to its sender. */
   async #read(number: number): Promise<Nonces> {
     const { transactions } = await this.queries.getFullBlock(number)
     return new Map(
@@ -62,19 +62,19 @@ export interface NonceSearchInit {
 }
 
 /**
- * A transaction can be only in the 1,000 blocks that end with its block limit. Nodes remember a nonce for as many blocks,
- * so at most one of these blocks has the nonce.
+ * Searches the blocks for the nonce of a transaction. The transaction can be only in the 1,000 blocks that end with its block limit. Nodes
+ * remember a nonce for as many blocks, so at most one of these blocks has the nonce.
  */
 export class NonceSearch {
   readonly #init: NonceSearchInit
-  /** Blocks without the nonce. */
+  /** The blocks that were searched and do not have the nonce. */
   readonly #searched = new Set<number>()
 
   constructor(init: NonceSearchInit) {
     this.#init = init
   }
 
-  /** `undefined` while the chain proves nothing, or when a block cannot be read. */
+  /** What became of the nonce; `undefined` while the chain proves nothing, or when a block cannot be read. */
   async find(): Promise<NonceUse | undefined> {
     try {
       return await this.#search()
@@ -105,7 +105,10 @@ export class NonceSearch {
     return isOver ? { type: 'expired' } : undefined
   }
 
-  /** The same fields with another signature have another hash, and the same effect. */
+  /**
+   * How the transaction that has used the nonce relates to the searched one. The same fields with another signature have another hash and
+   * the same effect, so they count as `committed`.
+   */
   async #relationOf(user: MinedTransaction): Promise<'committed' | 'replaced' | 'nonceUsed'> {
     const { transaction: own, suite } = this.#init
     if (bareHex(user.hash) === own.hashText) return 'committed'

@@ -20,7 +20,7 @@ type Sent<T> = unknown extends T
             ? { [Name in keyof T]: Sent<T[Name]> }
             : T
 
-/** A method without a result answers null. */
+/** What a client gets from a method that returns `T`. A method without a result answers null. */
 type Answer<T> = [T] extends [void] ? null : T extends undefined ? null : Sent<T>
 
 type Caller<TMethod> = TMethod extends {

@@ -16,7 +16,7 @@ import { NoConnectionError } from '../errors.ts'
 import type { PushTransport, Transport } from '../transport.ts'
 import { hasLeft } from './refusal.ts'
 
-/** With the lowest rate, the largest request is paid for after 17 minutes. */
+/** The default of `rateTimeoutMs`. With the lowest rate, the largest request is paid for after 17 minutes. */
 const RATE_TIMEOUT_MS_DEFAULT = 1_200_000
 /** The time limit when the refusals do not say how long to wait. */
 const BLIND_TIMEOUT_MS = 120_000
@@ -25,7 +25,7 @@ const PAUSE_MAX_MS = 2000
 /** A client counts as limited for this time after a refusal. */
 const LIMITED_MS = 5000
 const OVER_RATE = -40_011
-/** Nodes of Ethereum use this code for a search that is too large too. */
+/** The error code with which Ethereum nodes refuse a request for their rate. They use it for a search that is too large too. */
 const ETHEREUM_LIMIT = -32_005
 
 export interface PaceInit {
@@ -39,7 +39,7 @@ export interface PaceInit {
 export interface Pace {
   /** Whether the rate has refused a request lately. */
   readonly isLimited: boolean
-  /** It grows whenever a request enters the queue. */
+  /** A counter that grows whenever a request enters the queue. */
   readonly queuedCount: number
 }
 
@@ -54,7 +54,7 @@ interface Job {
 
 const pacers = new WeakMap<Transport, Pacer>()
 
-/** The same connection, whose requests wait and are repeated after a refusal for the rate. A paced one is returned as it is. */
+/** Wraps a transport so that its requests wait and are repeated after a refusal for the rate. A paced transport is returned as it is. */
 export function pacedTransport(transport: Transport, init: PaceInit = {}): Transport {
   if (pacers.has(transport)) return transport
   const pacer = new Pacer(init)
@@ -101,14 +101,14 @@ function waitMsOf(error: unknown): number | undefined {
   return Number(/try again in (\d+) ms/.exec(message)?.[1] ?? retryAfterMs ?? 0)
 }
 
-/** Requests pass freely until one is refused. Then they wait in order, and more run at once with each success. */
+/** The queue of a paced transport. Requests pass freely until one is refused. Then they wait in order, and more run at once with each success. */
 class Pacer implements Pace {
   queuedCount = 0
   readonly #timers: Timers
   readonly #clock: Clock
   readonly #random: RandomSource
   readonly #timeoutMs: number
-  /** Requests that have been refused come before those that have not been sent. */
+  /** The waiting requests that have been refused. They come before those that have not been sent. */
   readonly #refused: Job[] = []
   readonly #unsent: Job[] = []
   /** The number of requests from the queue that are in progress, and its limit. */
@@ -191,7 +191,7 @@ class Pacer implements Pace {
     if (nowMs + pauseMs - this.#stuckAtMs > limitMs)
       return this.#fail('its rate lets no request pass', 'ask its operator for a higher rate')
     this.#blindMs = Math.min(2 * this.#blindMs, PAUSE_MAX_MS)
-    // Programs that share a token must not always return in the same order.
+    // The pause gets a random part, so that programs that share a token do not always return in the same order.
     const jitterMs = (this.#random.bytes(1)[0]! / 256) * PAUSE_MIN_MS
     this.#cancelPause = this.#timers.after(pauseMs + jitterMs, () => {
       this.#cancelPause = undefined
@@ -219,7 +219,7 @@ class Pacer implements Pace {
   }
 }
 
-/** A refusal is no proof, so a transaction that has left the client once never ends with an error that denies it. */
+/** Ends a request with an error. A refusal is no proof, so a transaction that has left the client once never ends with an error that denies it. */
 function rejectJob({ isTransaction, refusal, reject }: Job, error: unknown): void {
   reject(isTransaction && refusal !== undefined && !hasLeft(error) ? refusal : error)
 }

@@ -6,14 +6,14 @@ import type { Pace } from './paced-transport.ts'
 /** Intervals of requests for a receipt. The first is short, for chains that create blocks immediately. */
 export const POLL_FIRST_MS = 10
 export const POLL_MS = 100
-/** The interval while the node limits this client. */
+/** The interval of requests for receipts while the node limits this client. */
 const LIMITED_MS = 500
-/** Reading a block is worth its size only when it saves more than this many requests for receipts. */
+/** The number of requests for receipts that reading a block must save to be worth the block's size. */
 const WAITERS_OF_A_BLOCK = 4
 
 /** The place of one transaction in the watch. */
 export interface Waiter {
-  /** Whether it should leave the polling to the watch: others wait too, and no block has shown its hash. */
+  /** Whether the transaction should leave the polling to the watch: others wait too, and no block has shown its hash. */
   isShared(): boolean
   /** Resolves when a block may have the transaction, or after this time. */
   sleep(ms: number): Promise<void>
@@ -23,7 +23,7 @@ export interface Waiter {
 interface Entry {
   readonly hash: string
   isInBlock: boolean
-  /** A block may have it since its last sleep. */
+  /** Whether a block may have included the transaction since its last sleep. */
   isDue: boolean
   wake?: (() => void) | undefined
 }
@@ -82,7 +82,7 @@ export class ReceiptWatch {
       try {
         await this.#look()
       } catch {
-        // Each transaction meets the failure in its own request, and knows what it means.
+        // After a failure all transactions are woken. Each meets the failure in its own request, and knows what it means.
         this.#report(undefined)
       }
       const pauseMs = this.#backoff.next()
@@ -109,7 +109,7 @@ export class ReceiptWatch {
     }
   }
 
-  /** Lets every transaction ask for itself. */
+  /** Wakes all waiting transactions, so that each asks for its own receipt. */
   #report(height: number | undefined): void {
     this.#height = height
     for (const entry of this.#entries) wake(entry)

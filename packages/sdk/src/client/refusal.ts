@@ -14,16 +14,19 @@ import {
 import { JsonReader } from '../json/read.ts'
 
 const INTERNAL_ERROR = -32_603
-/** The transaction is in the pool of one node only. */
+/** The error code for a transaction that is in the pool of one node only. */
 const NOT_HELD = -100_003
-/** A longer request has a transaction that no sealer accepts. It has two digits for each byte. */
+/** The longest request whose transaction a sealer could accept. A request has two digits for each byte. */
 const REQUEST_BYTES_MAX = 2 * TRANSACTION_BYTES_MAX + 1000
-/** Refusals without a known status, such as that of a query server, end with the hash too. */
+/**
+ * Matches the error texts which say that a transaction is not in the pool. Refusals without a known status, such as that of a query server,
+ * end with the hash too.
+ */
 const NOT_IN_POOL = /InvalidSignature|, txHash=/
 /** Errors that end by themselves: a failure inside the node; the group is not there or not ready; too many requests. */
 const TEMPORARY: ReadonlySet<number> = new Set([INTERNAL_ERROR, -40_001, -40_009, -40_010, -40_011])
 
-/** Texts of synchronous refusals. The first match applies. */
+/** The status for each text of a synchronous refusal. The first match applies. */
 const WORDS: readonly (readonly [string, number])[] = [
   ['SenderPaused', TransactionStatus.txPoolIsFull],
   ['SenderNotRegistered', TransactionStatus.permissionDenied],
@@ -48,7 +51,7 @@ const WORDS: readonly (readonly [string, number])[] = [
   ['TransactionSubmitFailed', TransactionStatus.transactionRefused],
 ]
 
-/** Reasons that say more than their status. */
+/** Matches the reasons of a refusal that say more than its status. */
 const OF_SENDER =
   /\b(?:Sender\w+|NotEnough\w+|Transaction(?:DataTooShort|PoolIsFull|EndsCppNodes)): .*?(?=, txHash=|$)/
 
@@ -57,17 +60,17 @@ export function senderReason(text: unknown): string | undefined {
   return typeof text === 'string' ? OF_SENDER.exec(text)?.[0] : undefined
 }
 
-/** A node that is one block behind a registration or a payment gives these reasons too. */
+/** Whether a refusal can come from a node that is one block behind a registration or a payment. */
 export function mayBeBehind(reason: string): boolean {
   return /^(?:SenderNotRegistered|NotEnough)/.test(reason)
 }
 
-/** The node already has this very transaction. */
+/** Whether a status says that the node already has this very transaction. */
 export function isKnown(status: number): boolean {
   return status === TransactionStatus.alreadyKnown || status === TransactionStatus.alreadyInChain
 }
 
-/** The refusal suggests that a block has used the nonce, or that the block limit has passed. */
+/** Whether a refusal suggests that a block has used the nonce, or that the block limit has passed. */
 export function mayBeSettled(status: number): boolean {
   const { nonceCheckFail, blockLimitCheckFail, transactionRefused } = TransactionStatus
   return [nonceCheckFail, blockLimitCheckFail, transactionRefused].some((one) => one === status)
@@ -86,7 +89,7 @@ const PERMANENT: ReadonlySet<number> = new Set([
   TransactionStatus.precompiledError,
 ])
 
-/** The node will refuse the same bytes again. That is no proof: a leader that has them can still propose them. */
+/** Whether the node will refuse the same bytes again. That is no proof: a leader that has them can still propose them. */
 export function isPermanent(status: number): boolean {
   return PERMANENT.has(status)
 }

@@ -31,9 +31,9 @@ export interface TransactOptions {
 
 /** What the client knows about the past of a transaction. */
 export interface History {
-  /** An earlier call may have delivered the same bytes. */
+  /** Whether an earlier call may have delivered the same bytes. */
   readonly wasSent?: boolean
-  /** An earlier call may have delivered another transaction of the account with this nonce. */
+  /** Whether an earlier call may have delivered another transaction of the account with this nonce. */
   readonly isReplacement?: boolean
   /** The height at which the nonce was chosen. */
   readonly signedAt?: number
@@ -87,7 +87,7 @@ export class Submitter {
     }
   }
 
-  /** The receipt, whatever its status. */
+  /** Submits a transaction and waits for its receipt, whatever its status. */
   transact(
     transaction: Transaction,
     history: History & TransactOptions = {},
@@ -119,7 +119,7 @@ export class Submitter {
 
   /** Waits until the transaction is in a block. Throws `SDK_RECEIPT_TIMEOUT` and `SDK_TRANSACTION_REFUSED`. */
   async waitForReceipt(hash: string): Promise<TransactionReceipt> {
-    // A node answers a malformed hash with the same code as an outage.
+    // A malformed hash is requested once, so that its error is thrown. The wait would take it for an outage, which has the same code.
     if (!HASH.test(hash)) await this.#parts.queries.getTransactionReceipt(hash)
     return this.#receiptOf({ transaction: { hash }, wasSent: true })
   }

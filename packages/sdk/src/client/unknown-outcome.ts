@@ -11,7 +11,7 @@ export interface UnknownOutcome extends BcosError {
   readonly details: ErrorDetails & {
     readonly isOutcomeUnknown: true
     readonly hash: string
-    /** No later block can contain the transaction. Absent after `waitForReceipt`. */
+    /** The last block that can contain the transaction. Absent after `waitForReceipt`. */
     readonly blockLimit?: number
   }
   /** The signed bytes, for `Client.resend` and `Client.replace`. Absent after `waitForReceipt`. */
@@ -34,7 +34,7 @@ export interface KnownTransaction {
   readonly raw?: Uint8Array
 }
 
-/** A copy of the error, because a lost connection rejects all its requests with the same one. */
+/** Marks an error as one with an unknown outcome. It returns a copy, because a lost connection rejects all its requests with the same error. */
 export function withUnknownOutcome(error: unknown, { raw, ...facts }: KnownTransaction): Error {
   const failure = isBcosError(error)
     ? error
@@ -46,11 +46,11 @@ export function withUnknownOutcome(error: unknown, { raw, ...facts }: KnownTrans
       : `It is not known whether transaction ${facts.hash} is committed. ` +
         'Ask for its receipt, send the same signed bytes again, or replace it; one with a new nonce can be executed in addition'
   const message = `${failure.message} - ${advice}`
-  // The last request may not have been sent, but the transaction was.
+  // `wasSent` becomes true: the last request may not have been sent, but the transaction was.
   const sent = 'wasSent' in failure.details && { wasSent: true }
   const details = { ...failure.details, ...sent, ...facts, isOutcomeUnknown: true }
   const copy = new BcosError(failure.code, message, { details, cause: failure.cause })
   Object.setPrototypeOf(copy, Object.getPrototypeOf(failure))
-  // Not enumerable, so that loggers do not print megabytes.
+  // `raw` is not enumerable, so that loggers do not print megabytes.
   return Object.defineProperties(copy, { name: { value: failure.name }, raw: { value: raw } })
 }

@@ -21,9 +21,9 @@ export interface Artifact<TAbi extends LooseAbi = Abi> extends ArtifactCode {
   readonly abi: TAbi
   /** The code for national chains, which only `bcos-ts compile` writes. */
   readonly guomi?: ArtifactCode
-  /** Only `bcos-ts compile` writes it: see `CompiledContract`. */
+  /** Where the source uses a time unit. Only `bcos-ts compile` writes it: see `CompiledContract`. */
   readonly timeUnit?: string
-  /** The contract expects `block.timestamp` in milliseconds, so its durations are not checked. */
+  /** Whether the contract expects `block.timestamp` in milliseconds, so that its durations are not checked. */
   readonly countsMilliseconds?: boolean
 }
 

@@ -26,7 +26,7 @@ export function assertChecksum(address: unknown): void {
     )
 }
 
-/** The same for all addresses in values that the encoder has accepted. */
+/** Checks the checksums of all addresses in values that the encoder has accepted, as {@link assertChecksum} does. */
 export function assertChecksums(parameters: readonly AbiParameter[], values: AbiValue): void {
   if (!Array.isArray(values)) return
   for (const [at, { type, components }] of parameters.entries()) {

@@ -5,7 +5,7 @@ import type { AbiErrorItem } from '@bcos-ts/protocol/internal/abi'
 export interface CompiledContract {
   readonly name: string
   readonly abi: readonly AbiItem[]
-  /** Without constructor arguments; empty for contracts that cannot be deployed, such as interfaces. */
+  /** The code to deploy, without constructor arguments; empty for contracts that cannot be deployed, such as interfaces. */
   readonly code: Uint8Array
   /** Libraries that must be deployed first. `code` contains zeros in place of their addresses. */
   readonly libraries?: readonly LibraryLink[]
@@ -18,7 +18,7 @@ export interface CompiledContract {
   readonly timeUnit?: string | undefined
   /** Set if the source handles milliseconds or only records the time, although its bytecode looks like seconds. */
   readonly countsMilliseconds?: boolean | undefined
-  /** JSON with all that compiles it again, to publish: see `Publication`. */
+  /** JSON with all that is needed to compile the contract again, for publishing it: see `Publication`. */
   readonly source?: unknown
 }
 

@@ -72,14 +72,17 @@ type DeployArguments<TAbi extends LooseAbi> = ArgumentsAnd<
 
 /** A deployed contract. With an ABI declared `as const`, the compiler checks names, arguments and results. */
 export class Contract<const TAbi extends LooseAbi = Abi> {
-  /** 40 digits without `0x`. Answers contain the form of {@link address0x}. */
+  /** The contract's address: 40 digits without `0x`. Answers contain the form of {@link address0x}. */
   readonly address: Address
   readonly #init: ReadingContractInit<TAbi>
-  /** Without an account both are tried, because the methods that decode cannot wait for the node. */
+  /**
+   * The suites with which input and logs are decoded. Without an account both are tried, because the methods that decode cannot wait for
+   * the node.
+   */
   readonly #suites: readonly CryptoSuite[]
   #decoder: EventDecoder | undefined
   #isUpgradeable: boolean | undefined
-  /** Only `at` sets it, on a contract that it does not hand out. */
+  /** The block after which calls read the state. Only `at` sets it, on a contract that it does not hand out. */
   #block: number | undefined
 
   /** Throws `PROTOCOL_INVALID_ABI` for an address in mixed case with a wrong checksum. */
@@ -128,7 +131,7 @@ export class Contract<const TAbi extends LooseAbi = Abi> {
     artifact: Artifact<TAbi>,
     ...rest: DeployArguments<TAbi>
   ): Promise<Transaction>
-  /** The same for byte code. */
+  /** Signs the transaction of {@link deploy} for byte code, after the same checks, and sends nothing. */
   static signDeployment<const TAbi extends LooseAbi>(
     init: ContractInit<TAbi>,
     code: Uint8Array | string,
@@ -324,7 +327,7 @@ export class Contract<const TAbi extends LooseAbi = Abi> {
     return { account, forms, transaction: { to: this.address, data: dataFor(account.suite) } }
   }
 
-  /** A malformed ABI throws here, before anything is sent. */
+  /** Returns the function that decodes the receipt of a call. A malformed ABI throws here, before anything is sent. */
   #receiptDecoder(forms: readonly AbiItem[]): (receipt: TransactionReceipt) => ContractResult {
     const { decoder, address } = this.#source()
     return (receipt) => {

@@ -12,9 +12,9 @@ import {
 
 /** The decoded input of a transaction. A test of `name` narrows `args`, which has the values by name, and those without a name by position. */
 export type DecodedInput<TAbi extends LooseAbi = Abi> = CallOf<TAbi> & {
-  /** `transfer(address,uint256)`. */
+  /** The signature of the function, such as `transfer(address,uint256)`. */
   readonly signature: string
-  /** In the order of the function. Structs are lists. */
+  /** The arguments in the order of the function's parameters. Structs are lists. */
   readonly values: readonly DecodedAbiValue[]
 }
 

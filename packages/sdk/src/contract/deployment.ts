@@ -21,7 +21,7 @@ export type Deployment = [
   options?: DeployOptions | undefined,
 ]
 
-/** Throws `SDK_INVALID_ARTIFACT`, `SDK_TIME_UNIT` and `PROTOCOL_INVALID_ABI`. */
+/** Checks the arguments of a deployment, and builds its transaction. Throws `SDK_INVALID_ARTIFACT`, `SDK_TIME_UNIT` and `PROTOCOL_INVALID_ABI`. */
 export async function prepareDeployment(
   ...[init, given, args, { publish, countsMilliseconds } = {}]: Deployment
 ): Promise<{ readonly abi: AnyAbi; readonly transaction: OutgoingTransaction }> {

@@ -42,7 +42,7 @@ export interface PreparedCall {
 export function prepareCall(abi: LooseAbi, name: string, given: unknown): PreparedCall {
   const args = argumentList(given)
   const forms = functionFor(abi, name, args)
-  // A later version may have renamed the fields of a struct.
+  // The latest declaration that takes the arguments is used, because a later version may have renamed the fields of a struct.
   const item = (forms.length > 1 && forms.findLast((one) => takes(one, args))) || forms.at(-1)!
   const encoded = checkedArguments(item, args)
   const dataFor = (suite: CryptoSuite): Uint8Array =>

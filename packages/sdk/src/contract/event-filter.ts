@@ -18,7 +18,7 @@ const ALL = '*'
 /** What one argument of one declaration may be. */
 interface Condition {
   readonly name: string
-  /** As the decoder gives them. */
+  /** The allowed values, as the decoder gives them. */
   readonly values: ReadonlySet<unknown>
   /** The digits of the words of these values. A text and bytes have none, because their form depends on `indexed`. */
   readonly words: readonly string[] | undefined
@@ -27,13 +27,16 @@ interface Condition {
 export class EventSelection {
   /** The first topics of the chosen events. Empty for all logs. */
   readonly topics: readonly string[]
-  /** A name also stands for the forms of its event that the ABI lacks. A signature stands for one form. */
+  /** Whether an event was chosen by name. A name also stands for the forms of its event that the ABI lacks. A signature stands for one form. */
   readonly hasName: boolean
-  /** A wanted log contains one of these words, whichever values its contract has indexed. */
+  /** Words of which a wanted log contains one, whichever values its contract has indexed. */
   readonly words: readonly string[] | undefined
   readonly #conditions: ReadonlyMap<AbiItem, readonly Condition[]>
 
-  /** Throws `SDK_UNKNOWN_FUNCTION`, and `PROTOCOL_INVALID_ABI` for a choice that would lose events or find none. */
+  /**
+   * Selects the events of `choice` whose values match `args`. Throws `SDK_UNKNOWN_FUNCTION`, and `PROTOCOL_INVALID_ABI` for a choice that
+   * would lose events or find none.
+   */
   constructor(
     events: readonly AbiItem[],
     choice: string | readonly string[],

@@ -73,7 +73,7 @@ export function watchContract(
   }
   const report = (error: Error): void => {
     onError?.(error)
-    // Unlike an error of the listener, this one would come again for ever.
+    // An undecodable log ends the subscription: unlike an error of the listener, its error would come again for ever.
     if (error === lastError) subscription.stop()
   }
   const subscription = client.watchEvents(logs, ([log]) => take(log!), {
@@ -113,7 +113,7 @@ export async function searchContract(
   )
   await search.ended
   if (failure !== undefined) throw failure
-  // A closed client ends the search early, and refuses this request.
+  // A closed client ends the search early. It also refuses the following request, so the caller gets an error and no partial list.
   if (search instanceof EventWatch && search.wasStopped) await client.getBlockNumber()
   return found
 }

@@ -15,7 +15,7 @@ export type ContractEvent<TAbi extends LooseAbi = Abi, TName extends string = st
   TAbi,
   TName
 > & {
-  /** Only if another contract than this one has emitted the event: the address of that contract. */
+  /** The address of the contract that has emitted the event. It is set only if that is another contract than this one. */
   readonly emitter?: string
 }
 
@@ -25,7 +25,7 @@ export type ResumableEvent<
   TName extends string = string,
 > = ContractEvent<TAbi, TName> & {
   readonly log: EventLog
-  /** Store it with the event, and pass it as `after` to resume. Positions of a group sort as text. */
+  /** The event's place in the chain. Store it with the event, and pass it as `after` to resume. Positions of a group sort as text. */
   readonly position: string
 }
 

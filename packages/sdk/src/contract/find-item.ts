@@ -13,7 +13,10 @@ export function functionNamed(abi: LooseAbi, name: string, argumentCount: number
   return formsNamed(abi, name, ({ inputs = [] }) => inputs.length === argumentCount).at(-1)!
 }
 
-/** The same for the arguments of a program, whose types decide too. The ABI of several versions declares a function several times. */
+/**
+ * Like {@link functionNamed}, for the arguments of a program, whose types decide too. The ABI of several versions declares a function
+ * several times.
+ */
 export function functionFor(
   abi: LooseAbi,
   name: string,
@@ -43,7 +46,7 @@ export function functionCalledBy(
   throw new InvalidArgumentError('receipt', `is of no call of ${name} at 0x${to}`)
 }
 
-/** Applies the conditions in order, until one signature is left. */
+/** The declarations of the function with a name. Among overloads it applies the conditions in order, until one signature is left. */
 function formsNamed(
   abi: LooseAbi,
   name: string,

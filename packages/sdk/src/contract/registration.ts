@@ -22,7 +22,7 @@ import { unlessRefused } from '../services/system-contract.ts'
 
 /** What the group learns about a contract besides its ABI. It stays in the chain for ever. */
 export interface Publication {
-  /** 1 to 64 characters. Names are not unique. */
+  /** The contract's name, 1 to 64 characters. Names are not unique. */
   readonly name: string
   /** `source` of a compiled contract of `@bcos-ts/solidity`. Without it, no source is published. */
   readonly source?: unknown
@@ -32,7 +32,7 @@ export interface Publication {
 export interface DeployOptions {
   /** Publishes name and ABI in the same transaction. Default: nothing is published. */
   readonly publish?: Publication | undefined
-  /** The contract expects `block.timestamp` in milliseconds, so its durations are not checked. */
+  /** Whether the contract expects `block.timestamp` in milliseconds, so that its durations are not checked. */
   readonly countsMilliseconds?: boolean | undefined
 }
 
@@ -40,7 +40,7 @@ export interface DeployOptions {
 export interface RegistrationInit extends Publication {
   readonly address: string
   readonly abi: AnyAbi
-  /** Of the CNS entry. Default: the address and the height of the chain. */
+  /** The version of the CNS entry. Default: the address and the height of the chain. */
   readonly version?: string | undefined
 }
 

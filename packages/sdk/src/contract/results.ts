@@ -27,7 +27,7 @@ export interface ContractResult<
   readonly receipt: TransactionReceipt
   /** What the function has returned, in the form of `read`. */
   readonly result: FunctionResult<TAbi, TName, TArgs>
-  /** The same in the form of `call`: a list, in which structs are lists too. */
+  /** What the function has returned, in the form of `call`: a list, in which structs are lists too. */
   readonly values: FunctionResults<TAbi, TName, TArgs>
   /**
    * Events of this ABI. Those of other contracts have `emitter`, and are left out if this ABI could swap their values. Decode
@@ -51,7 +51,7 @@ class UndecodedResultError extends SdkError<'SDK_UNDECODED_RESULT', { readonly h
   }
 }
 
-/** Throws `PROTOCOL_INVALID_ABI`. */
+/** Decodes the output of a function. Throws `PROTOCOL_INVALID_ABI`. */
 export function resultsOf(forms: readonly AbiItem[], output: Uint8Array, to: Address): Results {
   try {
     const { item, values } = readOutput(forms, output)
@@ -75,7 +75,7 @@ export function withResults(
     const get = (): never => {
       throw new UndecodedResultError(outcome.receipt.transactionHash, error)
     }
-    // The members are not enumerable, so the rest can still be copied and printed.
+    // The throwing getters are not enumerable, so the rest of the result can still be copied and printed.
     const refusing = { get, enumerable: false }
     return Object.defineProperties(
       { ...outcome, result: undefined, values: [] },

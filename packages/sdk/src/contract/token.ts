@@ -9,13 +9,13 @@ import { addressOf } from '../address.ts'
 import type { Client } from '../client/client.ts'
 
 const TEXT_MAX = 64
-/** 2^256 has 78 digits. */
+/** The most decimals that a token can have: 2^256 has 78 digits. */
 const DECIMALS_MAX = 77
 const WORD_BYTES = 32
 
 /** What a token says about itself. Anybody can choose any name. */
 export interface TokenDetails {
-  /** Empty when it has none. */
+  /** The token's name; empty when it has none. */
   readonly name: string
   readonly symbol: string
   /** Digits of an amount after the point; 0 when it does not say. */
@@ -41,7 +41,10 @@ export async function tokenDetails(client: Client, address: string): Promise<Tok
   }
 }
 
-/** A token need not have these functions. */
+/**
+ * Turns a failed call into empty output, because a token need not have `name`, `symbol` or `decimals`. Other errors, and that of a frozen
+ * token, are thrown.
+ */
 function unlessLacking(error: unknown): Uint8Array {
   if (
     isBcosError(error, 'SDK_CALL_FAILED') &&
@@ -51,7 +54,7 @@ function unlessLacking(error: unknown): Uint8Array {
   throw error
 }
 
-/** Early tokens return `bytes32`. */
+/** Decodes the name or symbol of a token. Early tokens return `bytes32` instead of a string. */
 function textOf(output: Uint8Array): string {
   try {
     const text =

@@ -1,7 +1,7 @@
 import { SdkError } from '../errors.ts'
 import type { ReceiptLog } from '../receipt.ts'
 
-/** The ABI has no event with the log's first topic, none that fits its topics and data, or several. */
+/** Why a log cannot be decoded: the ABI has no event with the log's first topic, none that fits its topics and data, or several. */
 type Fault = 'unknown' | 'misfit' | 'ambiguous'
 
 const REMEDY = 'Add the ABI of the version that has emitted it, as in [...v1.abi, ...v2.abi]'

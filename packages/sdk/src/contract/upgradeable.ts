@@ -9,7 +9,7 @@ import type { Client } from '../client/client.ts'
 import { topicsOf } from './event-decoder.ts'
 
 const [CALLCODE, DELEGATECALL] = [0xf2, 0xf4]
-/** The built-in contracts lie below. */
+/** The lowest address of a custom native contract. The built-in contracts lie below. */
 const FIRST_CUSTOM = '5100'.padStart(40, '0')
 
 /** Whether the contract runs the code of another address, as each proxy does, or is a custom native one. */
@@ -18,7 +18,7 @@ export async function isUpgradeable(client: Client, address: Address): Promise<b
     if (isBcosError(error, 'SDK_RPC_ERROR')) return undefined
     throw error
   })
-  // A client that may not read the code assumes the worst.
+  // If the client may not read the code, the contract counts as upgradeable.
   if (code === undefined) return true
   if (code.length === 0) return address >= FIRST_CUSTOM
   return firstInstruction(code, [CALLCODE, DELEGATECALL]) !== undefined

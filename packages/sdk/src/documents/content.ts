@@ -27,10 +27,10 @@ import * as declared from '@bcos-ts/protocol/internal/methods'
 import { ask } from '../client/ask.ts'
 import type { Client } from '../client/client.ts'
 
-/** Uploads of one client at a time. With the lowest rate, each still sends a piece before the node ends it as idle. */
+/** The most uploads of one client at a time. With the lowest rate, each still sends a piece before the node ends it as idle. */
 const UPLOADS_MAX = 8
 const BUSY_MS = 1000
-/** The node ends abandoned uploads after ten minutes, so this many attempts outlast them. */
+/** The most attempts to begin an upload on a busy node. The node ends abandoned uploads after ten minutes, so this many attempts outlast them. */
 const ATTEMPTS_MAX = 900
 
 /** The free places of each client, and the uploads that wait for one. */
@@ -58,22 +58,22 @@ export interface DocumentSource {
 
 /** What only the parties of a document see. */
 export interface DocumentContent {
-  /** Up to 255 bytes, such as the name of a file. */
+  /** The document's name, up to 255 bytes, such as the name of a file. */
   readonly name: string
-  /** Up to 1 GiB. Text is sent as UTF-8. Bytes are not copied: leave them unchanged until the document is sent. */
+  /** The content, up to 1 GiB. Text is sent as UTF-8. Bytes are not copied: leave them unchanged until the document is sent. */
   readonly content: string | Uint8Array | DocumentSource
-  /** Called with numbers from 0 to 1. */
+  /** Called with the progress of the upload, from 0 to 1. */
   readonly onProgress?: ((fraction: number) => void) | undefined
 }
 
 /** A document on the own node. */
 export interface OpenDocument {
-  /** The sender has chosen it. Never use it as a path. */
+  /** The document's name. The sender has chosen it, so never use it as a path. */
   readonly name: string
   readonly size: number
-  /** With name and content, it proves the hash to a third party. */
+  /** The salt of the document's hash. With name and content, it proves the hash to a third party. */
   readonly salt: string
-  /** Each piece has been compared with the hash on the chain. */
+  /** The content in pieces, each of which has been compared with the hash on the chain. */
   pieces(): AsyncIterable<Uint8Array>
 }
 
@@ -95,7 +95,7 @@ export class Upload {
       throw new DocumentError(`the name of a document has up to ${DOCUMENT_NAME_BYTES_MAX} bytes`)
   }
 
-  /** Resolves with the salted hash when the node has stored everything. */
+  /** Uploads the content. Resolves with the salted hash when the node has stored everything. */
   async run(account: string): Promise<Uint8Array> {
     const [client, { name, onProgress }, size] = [this.#client, this.#document, this.size]
     const [suite, last] = [await client.suite(), lastPieceOf(size)]
@@ -104,7 +104,7 @@ export class Upload {
       hashes.push(suite.hash(await this.#piece(index)))
       onProgress?.(index / last / 2)
     }
-    // Not the source of the client, which a program may have seeded.
+    // The salt comes from the system and not from the client's random source, which a program may have seeded.
     const manifest = encodeManifest({
       salt: systemRandom.bytes(32),
       size,
@@ -121,7 +121,7 @@ export class Upload {
     return suite.hash(manifest)
   }
 
-  /** Waits while other programs use all places of the node. */
+  /** Begins the upload on the node. Waits while other programs use all of the node's places for uploads. */
   async #begin(account: string, manifest: Uint8Array): Promise<string> {
     for (let count = 1; ; count++) {
       try {

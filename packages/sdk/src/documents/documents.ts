@@ -98,12 +98,12 @@ export class Documents {
     return listed.toReversed()
   }
 
-  /** Name and size, and the content as a stream. */
+  /** Opens a document: its name and size, and its content as a stream. */
   async open(id: string): Promise<OpenDocument> {
     return openContent(this.#client, await this.get(id))
   }
 
-  /** The whole content, in memory. */
+  /** Reads the whole content of a document into memory. */
   async read(id: string): Promise<{ readonly name: string; readonly content: Uint8Array }> {
     const document = await this.open(id)
     const pieces: Uint8Array[] = []
@@ -125,7 +125,7 @@ export class Documents {
     return member ?? undefined
   }
 
-  /** `regulators` is absent until the sealers have voted on them. Nobody can send before. */
+  /** The group's limits for documents, and its regulators. `regulators` is absent until the sealers have voted on them. Nobody can send before. */
   async rules(): Promise<DocumentLimits & { readonly regulators: readonly string[] | undefined }> {
     const text = await this.#view('regulators()', 'string')
     const regulators =
@@ -210,7 +210,7 @@ export class Documents {
     const [client, account] = [this.#client, this.#account]
     if (account === undefined)
       throw new InvalidOptionError('account', 'an account that signs', 'undefined')
-    // With the extension `ethereum`, a transaction to an empty address succeeds.
+    // Reading first proves that the group has the contract: with the extension `ethereum`, a transaction to an empty address succeeds.
     await this.#view('count()', 'uint256')
     return new NativeContract({ client, account }, DOCUMENTS_ADDRESS)
   }
@@ -224,7 +224,7 @@ export class Documents {
       throw new DocumentError(
         `group ${client.groupId} lacks the extension documents; see bcos-ts extension --help`,
       )
-    // `read` throws the reason.
+    // After a failed call, `client.read` repeats it and throws the reason.
     return String(
       decodeAbi(
         [type],

@@ -44,7 +44,7 @@ export interface SignedBlocks {
 export interface Inclusion extends SignedBlocks {
   readonly header: BlockHeader
   readonly transaction: Transaction
-  /** Those of the transaction. A rotation of rPBFT has them swapped (protocol/rpbft §2). */
+  /** The chain id and the group id of the transaction. A rotation of rPBFT has them swapped (protocol/rpbft §2). */
   readonly ids: { readonly chain: bigint; readonly group: bigint }
 }
 
@@ -142,7 +142,10 @@ function levelsOf(proof: EvidenceProof): MerkleLevel[] {
   }))
 }
 
-/** What the bytes say. A receipt belongs to the transaction at the same position of the block. */
+/**
+ * The summary of the transaction and the receipt in evidence, from their bytes. A receipt belongs to the transaction at the same position
+ * of the block.
+ */
 export function summaryOf(
   evidence: Pick<Evidence, 'block' | 'receipt' | 'receiptProof'>,
   { header, transaction, ids }: Inclusion,

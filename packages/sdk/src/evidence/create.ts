@@ -45,10 +45,10 @@ import { inspectEvidence } from './verify.ts'
 
 const CHANGES_MAX = 200
 const LATER_MAX = 10_000
-/** Blocks after a change among which one with enough signatures of the former sealers is searched. */
+/** The most blocks after a change of the sealers that are searched for one with enough signatures of the former sealers. */
 const TRIES_MAX = 10
 const REQUESTS_MAX = 20
-/** Earlier blocks among which a transaction that names the group is searched. Fewer when the genesis block has the chain id. */
+/** The most earlier blocks that are searched for a transaction that names the group. Fewer when the genesis block has the chain id. */
 const LINEAGE_MAX = 2000
 const SHORT_LINEAGE_MAX = 20
 const POLL_MS = 200
@@ -64,7 +64,7 @@ export interface EvidenceOptions extends EvidenceNotes {
    * @default 0
    */
   readonly waitMs?: number | undefined
-  /** If there is no later block then, this account sends a transaction without effect, so that the group makes one. */
+  /** An account that sends a transaction without effect if there is no later block after `waitMs`, so that the group makes one. */
   readonly makeBlockWith?: SigningAccount | undefined
 }
 
@@ -100,7 +100,7 @@ export async function createEvidence(
   }
   const own = await source.block(number)
   const starts = await source.starts(trusted < number ? trusted : 0)
-  // Receipts have one more field from 2.9 on.
+  // The encoding of the receipt depends on the chain's version: receipts have one more field from 2.9 on.
   const rules = versionRules((await client.node.getClientVersion()).supportedVersion)
   const parts = {
     block: { ...(await source.transaction(hash)), ...blocksOf([own]) },
@@ -151,7 +151,7 @@ class Source {
     this.#suite = suite
   }
 
-  /** With one valid signature of each sealer that has signed. */
+  /** Reads a header, with one valid signature of each sealer that has signed it. */
   async block(number: number): Promise<Block> {
     const view = await this.#client.getBlockHeaderByNumber(number, true)
     const header = chainHeaderOf(view)
@@ -164,7 +164,7 @@ class Source {
     return { header, signers: [...signed.keys()], signatures: [...signed.values()] }
   }
 
-  /** Only the last one has signatures. */
+  /** Reads consecutive headers. Only the last one has signatures. */
   async blocks(first: number, last: number): Promise<readonly Block[]> {
     const found: Block[] = []
     for (let at = first; at < last; at += REQUESTS_MAX) {
@@ -202,7 +202,7 @@ class Source {
     return isDone() ? blocks : blocks.slice(0, 1)
   }
 
-  /** For the anchor, and for the block of an Ethereum transaction. */
+  /** The lineages that show the group of the anchor, and that of the block of an Ethereum transaction. */
   async lineages(
     start: number,
     { group, chainId, blockNumber }: EvidenceSummary,
@@ -233,7 +233,7 @@ class Source {
     return []
   }
 
-  /** The genesis block of rPBFT does not always name the first working sealers. Block 1 does. */
+  /** The headers from which a verifier can start. The genesis block of rPBFT does not always name the first working sealers; block 1 does. */
   async starts(trusted: number): Promise<readonly BlockHeader[]> {
     const genesis = await this.#header(0)
     const second = trusted === 0 && this.#sealersOf(genesis) === undefined ? 1 : trusted
@@ -256,7 +256,10 @@ class Source {
     }
   }
 
-  /** The changes after which most of the known sealers are signers of the block, as far as they can be proven. */
+  /**
+   * The changes of the sealers that lead from `start` to `goal`, until most of the known sealers are signers of `goal`, as far as they can
+   * be proven.
+   */
   async changes(
     start: BlockHeader | undefined,
     goal: Block,
@@ -286,7 +289,7 @@ class Source {
     return changes
   }
 
-  /** A block of these sealers whose successor has others. */
+  /** Finds a block that has these sealers, and whose successor has others. */
   async #lastBlockOf(sealers: readonly NodeId[], first: number, last: number): Promise<number> {
     const wanted = sealers.toSorted().join()
     let [low, high] = [first, last]
@@ -298,7 +301,10 @@ class Source {
     return low
   }
 
-  /** The evidence reveals this transaction, so a call of the contract that changes sealers is preferred. */
+  /**
+   * Chooses the transaction of a block that goes with a change of the sealers. The evidence reveals it, so a call of the contract that
+   * changes sealers is preferred.
+   */
   async #changingTransaction(number: number): Promise<string | undefined> {
     const all = (await this.#client.getFullBlock(number)).transactions.filter(
       ({ raw }) => raw === undefined,

@@ -99,7 +99,7 @@ export function describeEvidence(evidence: EvidenceContents | ProvenEvidence): r
   ])
 }
 
-/** The call of a successor is shown as what it has done for the retired account. */
+/** The lines about the receiver and the value of a transaction. The call of a successor is shown as what it has done for the retired account. */
 function callLines(
   summary: EvidenceSummary,
   nameOf: (key: string) => readonly Line[],
@@ -143,7 +143,7 @@ function limitLines({ summary, unproven }: ProvenEvidence): readonly Line[] {
   ]
 }
 
-/** Nothing when the ABI does not fit. */
+/** The line with a decoded text; none when the ABI does not fit. */
 function decoded(decode: () => string | undefined): readonly Line[] {
   try {
     const text = decode()
@@ -158,7 +158,7 @@ function callText(name: string, values: readonly (readonly [string, unknown])[])
   return `${name}(${values.map(([key, value]) => `${key}: ${valueText(value)}`).join(', ')})`
 }
 
-/** Text has quotes, so that it cannot look like further arguments. */
+/** A decoded value as text. A string has quotes, so that it cannot look like further arguments. */
 function valueText(value: unknown): string {
   if (Array.isArray(value)) return `[${value.map(valueText).join(', ')}]`
   if (typeof value === 'object' && value !== null) return valueText(Object.values(value))

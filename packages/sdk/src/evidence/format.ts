@@ -41,7 +41,7 @@ export type EvidenceProof = readonly {
 /** A transaction and its receipt for people. Addresses, hashes and bytes are `0x` text, amounts decimal text. */
 export interface EvidenceSummary {
   readonly transactionHash: string
-  /** `null` for an Ethereum transaction, which names only its chain id. */
+  /** The group that the transaction names; `null` for an Ethereum transaction, which names only its chain id. */
   readonly group: number | null
   readonly chainId: string
   readonly blockNumber: number
@@ -52,7 +52,7 @@ export interface EvidenceSummary {
   /** The called or the created contract. */
   readonly contract: string
   readonly isCreation: boolean
-  /** The field of the transaction. `ProvenEvidence.movedValue` says whether it was paid. */
+  /** The field `value` of the transaction. `ProvenEvidence.movedValue` says whether it was paid. */
   readonly value: string
   readonly input: string
   readonly outcome: Outcome
@@ -67,18 +67,18 @@ export interface EvidenceSummary {
 
 /** What the maker of evidence says about it. Nothing proves this. */
 export interface EvidenceNotes {
-  /** By the address of a contract. */
+  /** The ABIs of contracts, by address. */
   readonly abis?: Readonly<Record<string, readonly AbiItem[]>> | undefined
-  /** By address, or by node id. */
+  /** The names of accounts and contracts by address, and of nodes by node id. */
   readonly names?: Readonly<Record<string, string>> | undefined
 }
 
 /** All that a third party needs to verify a transaction without a node. It is JSON. */
 export interface Evidence {
   readonly format: typeof EVIDENCE_FORMAT
-  /** Repeats the bytes below. Evidence with another summary is refused. */
+  /** The transaction and its receipt in readable form. It repeats the bytes below, and evidence with another summary is refused. */
   readonly summary: EvidenceSummary
-  /** The checksum finds accidents only: whoever changes the notes can compute it too. */
+  /** The maker's notes with a checksum. The checksum finds accidents only: whoever changes the notes can compute it too. */
   readonly unproven: EvidenceNotes & {
     readonly checksum: string
     /** True: the trace or the index of the node shows no refused CREATE. False: the node says that it cannot tell. */
@@ -95,13 +95,13 @@ export interface Evidence {
   readonly block: EvidenceInclusion
   readonly receipt: string
   readonly receiptProof: EvidenceProof
-  /** The blocks after it, which prove that it is final. */
+  /** The blocks after that of the transaction, which prove that it is final. */
   readonly later: EvidenceBlocks
-  /** Only for blocks whose group nothing else shows. */
+  /** Chains of headers that show the group of a block. Only blocks whose group nothing else shows have one. */
   readonly lineages?: readonly EvidenceLineage[]
-  /** The node has found a refused CREATE. It is not among the notes, so that older verifiers refuse the file. */
+  /** Set if the node has found a refused CREATE. It is not among the notes, so that older verifiers refuse the file. */
   readonly hasUndoneWrites?: true
-  /** The index of the node has a gap in which a refused CREATE can have undone the events. */
+  /** Set if the index of the node has a gap in which a refused CREATE can have undone the events. */
   readonly mayHaveUndoneWrites?: true
 }
 
@@ -140,7 +140,7 @@ const FILE: Shape = {
 /** Checks the form of evidence or of its JSON text. Other members are refused, because people could believe them. */
 export function readEvidence(given: unknown): Evidence {
   const whole = typeof given === 'string' ? parsed(given) : given
-  // The service of a member answers with this wrapper.
+  // The service of a member wraps evidence as `{ evidence }`.
   const value =
     isObject(whole) && Object.keys(whole).join() === 'evidence' ? whole['evidence'] : whole
   if (isObject(value) && 'disclosure' in value && 'evidence' in value)

@@ -15,7 +15,10 @@ export interface Genesis {
   readonly group: number
   readonly isRotating: boolean
   readonly txGasLimit: bigint | undefined
-  /** An extension that was switched on later is not in the genesis block. */
+  /**
+   * The chain id of the extension `ethereum`, if the group has had it from its start. An extension that was switched on later is not in the
+   * genesis block.
+   */
   readonly ethereumChainId: bigint | undefined
 }
 
@@ -23,7 +26,8 @@ export function genesisOf(header: BlockHeader | undefined, suite: CryptoSuite): 
   if (header?.number !== 0) throw new InvalidEvidenceError('it has no genesis block')
   const mark = fromUtf8(header.extraData[0] ?? new Uint8Array())
   const [, chainId] = /-ethereum-(\d+)-/.exec(mark) ?? []
-  // Of the numbers that follow, only the flags of newer chains and the count of transactions are before the gas limit.
+  // Of the numbers after `-storage-` in the genesis mark, only the flags of newer chains and the count of transactions are before the gas
+  // limit.
   const [, gasLimit] = /-storage-(?:(?:0|9223372036854775808)-)?\d+-(\d{6,})/.exec(mark) ?? []
   return {
     hash: hashHeader(header, suite),

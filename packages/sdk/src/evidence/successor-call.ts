@@ -8,7 +8,10 @@ import type { EvidenceSummary } from './format.ts'
 /** The digits of `0x` and a selector, of a word, and of an address. */
 const DIGITS = { start: 10, word: 64, address: 40 } as const
 
-/** `undefined` for another transaction. Only the executor logs under this address, and only after such a call has succeeded. */
+/**
+ * The call that a successor has made for a retired account; `undefined` for another transaction. Only the executor logs under the address
+ * of successors, and only after such a call has succeeded.
+ */
 export function successorCallOf({
   contract,
   input,

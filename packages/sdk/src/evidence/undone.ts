@@ -33,8 +33,8 @@ export function canHaveUndoneWrites(summary: EvidenceSummary, hasEthereum: boole
 }
 
 /**
- * A refused CREATE burns 63/64 of the gas of its call. Less gas proves nothing: a caller can give that call little gas,
- * and gets all of it back when the call runs out.
+ * Whether a transaction has used nearly all its gas, as after a refused CREATE, which burns 63/64 of the gas of its call. Less gas proves
+ * nothing: a caller can give that call little gas, and gets all of it back when the call runs out.
  */
 export function hasBurntItsGas(gasUsed: bigint, genesisLimit: bigint | undefined): boolean {
   return [genesisLimit, BigInt(TX_GAS_LIMIT_DEFAULT)].some(
@@ -43,8 +43,9 @@ export function hasBurntItsGas(gasUsed: bigint, genesisLimit: bigint | undefined
 }
 
 /**
- * What the node knows. `possible`: it has not seen the execution, the group could refuse a CREATE, and the events depend
- * on code that can run one. `unknown`: it says that it cannot tell. `undefined`: it has no such methods, as a C++ node.
+ * What the node knows about writes that a refused CREATE has undone. `possible`: it has not seen the execution, the group could refuse a
+ * CREATE, and the events depend on code that can run one. `unknown`: it says that it cannot tell. `undefined`: it has no such methods, as a
+ * C++ node.
  */
 export type UndoneWrites = 'found' | 'none' | 'possible' | 'unknown' | undefined
 
@@ -72,7 +73,7 @@ const hasCreate = (code: Uint8Array): boolean =>
 async function hasRefusalOf2x(client: Client, call: TracedCall): Promise<boolean> {
   const refused = refusedCreations(call)
   if (refused.length === 0) return false
-  // With the extension, a refused creation uses no gas and has a reason. A group may have switched it on after this block.
+  // With the extension `ethereum`, a refused creation uses no gas and has a reason. A group may have switched it on after this block.
   const isOf2x = refused.some(({ gasUsed, output }) => gasUsed > 0n || output.length === 0)
   return isOf2x || (await client.getEthereumChainId()) === undefined
 }
@@ -83,7 +84,7 @@ function refusedCreations({ calls }: TracedCall): readonly TracedCall[] {
   )
 }
 
-/** C++ nodes have neither an index nor traces. */
+/** Turns a refusal of the node into `undefined`, because C++ nodes have neither an index nor traces. */
 function unlessRefused(error: unknown): undefined {
   if (!isBcosError(error, 'SDK_RPC_ERROR')) throw error
   return undefined

@@ -78,11 +78,11 @@ export interface EvidenceContents {
 export interface ProvenEvidence extends EvidenceContents {
   /** Number of the trusted block; `undefined` for trusted sealers. */
   readonly trustedBlock: number | undefined
-  /** `hashes`: the trusted block contains the hash of this one. `signatures`: trusted sealers or their successors signed. */
+  /** How the block is proven. `hashes`: the trusted block contains the hash of this one. `signatures`: trusted sealers or their successors signed. */
   readonly provenBy: 'hashes' | 'signatures'
   /** The changes of the sealers that lead from the anchor to the block. */
   readonly changes: number
-  /** Always true, because evidence of another block is refused. */
+  /** Whether the block is final. Always true, because evidence of a block that is not final is refused. */
   readonly isFinal: boolean
   /** The group of the block. Absent for an Ethereum transaction of which the evidence shows only the chain id or the block. */
   readonly group?: number | undefined
@@ -90,7 +90,7 @@ export interface ProvenEvidence extends EvidenceContents {
   readonly movedValue?: string | undefined
   /** Whether the rules exclude a refused CREATE. Otherwise the maker of the file can have concealed one. */
   readonly isAtomic?: boolean
-  /** That field of the transaction as `0x` text, unless it is empty. */
+  /** The field `extraData` of the transaction as `0x` text, unless it is empty. */
   readonly extraData?: string
 }
 
@@ -102,7 +102,7 @@ type Trust = Pick<ProvenEvidence, 'trustedBlock' | 'provenBy' | 'changes' | 'isF
 
 interface Checked {
   readonly contents: EvidenceContents
-  /** As the file says. */
+  /** The genesis block as the evidence file has it. */
   readonly genesis: Genesis
   readonly descentOf: (header: BlockHeader) => Descent
   /** Why the events may belong to undone writes, in a group that has or lacks the extension `ethereum`. */
@@ -165,7 +165,10 @@ export function verifyInclusion(evidence: unknown, anchor: EvidenceAnchor): Prov
   }
 }
 
-/** The value of a transaction of 2.x moves only with the extension `ethereum`. Some native contracts ignore it then too. */
+/**
+ * The coins that a transaction has moved, if the evidence shows that. The value of a transaction of 2.x moves only with the extension
+ * `ethereum`. Some native contracts ignore it then too.
+ */
 function movedValueOf(summary: EvidenceSummary, hasEthereum: boolean): string | undefined {
   const { status, group } = summary
   const { value, to: contract } = successorCallOf(summary) ?? { ...summary, to: summary.contract }
@@ -203,7 +206,7 @@ function byBlock(all: Checked, anchor: Extract<EvidenceAnchor, { blockHash: unkn
     )
   }
   const signed = bySignatures(all, sealersOf(start, all), start.number)
-  // Changes of the sealers can be from another group.
+  // The anchor counts as the block's parent only without changes of the sealers, because those can be from another group.
   const isParent = to0x(block.header.parentHash) === hash && signed.changes === 0
   if (isParent && !showsGroup(all) && descentOf(start) === undefined) {
     return { ...signed, hasEthereum: false }
@@ -282,7 +285,10 @@ function bySignatures(
   return { trustedBlock: from, provenBy: 'signatures', changes: count, isFinal }
 }
 
-/** Sealers also sign proposals that the group abandons, but they sign a successor only of a committed block. */
+/**
+ * Whether a block is final: most of its sealers have signed a later one, or it has a single sealer. Sealers also sign proposals that the
+ * group abandons, but they sign a successor only of a committed block.
+ */
 function isConfirmed({ header, signers }: Inclusion, later: SignedBlocks): boolean {
   const isAlone = header.sealerList.length === 1 && signers.length === 1
   return isAlone || isMajority(header.sealerList, later.signers)
@@ -354,7 +360,7 @@ function check(evidence: Evidence): Checked {
   return { contents, genesis, descentOf, undoneOf, starts, changes, block, later }
 }
 
-/** Sealers use the same keys in all their groups, so the transactions must not name another one. */
+/** Throws if a transaction of the evidence names another group. Signatures cannot tell, because sealers use the same keys in all their groups. */
 function requireOneGroup(genesis: Genesis, changes: readonly Inclusion[], block: Inclusion): void {
   const { group, isRotating, ethereumChainId } = genesis
   const { ethereum, chainId } = block.transaction

@@ -1,4 +1,4 @@
 import type { CryptoSuite } from '@bcos-ts/crypto'
 
-/** A web page has only the portable engines. */
+/** Returns the suite unchanged, because a web page has only the portable engines. */
 export const fastSuiteOf = (suite: CryptoSuite): CryptoSuite => suite

@@ -28,9 +28,9 @@ export interface BlockHeaderView {
   readonly extraData: readonly Uint8Array[]
   readonly gasLimit: bigint
   readonly gasUsed: bigint
-  /** Milliseconds since the Unix epoch. */
+  /** The time of the block, in milliseconds since the Unix epoch. */
   readonly timestamp: bigint
-  /** Present when signatures or the complete block were requested. */
+  /** The signatures of the sealers. Present when signatures or the complete block were requested. */
   readonly signatures: readonly BlockSignatureView[] | undefined
 }
 

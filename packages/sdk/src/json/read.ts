@@ -30,7 +30,7 @@ export class JsonReader {
     return readText(this.method, this.#members[name])
   }
 
-  /** Hex quantity, decimal text or JSON number, within the exact range of a number. */
+  /** Reads a member that is a hex quantity, decimal text or JSON number, within the exact range of a number. */
   number(name: string): number {
     return readNumber(this.method, this.#members[name])
   }

@@ -13,15 +13,15 @@ export interface ConsensusStatusView {
   readonly consensusedBlockNumber: number
   readonly highestBlockNumber: number
   readonly highestBlockHash: string
-  /** In the order in which they lead. */
+  /** The node ids of the sealers, in the order in which they lead. */
   readonly sealers: readonly string[]
-  /** PBFT and rPBFT. */
+  /** The number of connected nodes, with PBFT and rPBFT. */
   readonly connectedNodes: number | undefined
   readonly currentView: number | undefined
   readonly toView: number | undefined
   readonly isLeaderFailed: boolean | undefined
   readonly views: readonly { readonly nodeId: string; readonly view: number }[]
-  /** Raft: `undefined` without a known leader. */
+  /** The node id of the leader, with Raft; `undefined` without a known leader. */
   readonly leaderId: string | undefined
   /** Members with the names of the node's answer. */
   readonly raw: Readonly<Record<string, unknown>>
@@ -60,7 +60,7 @@ function sealersOf(json: JsonReader): string[] {
   return sealers
 }
 
-/** Without a known leader, the node returns a sentence instead. */
+/** The node id of Raft's leader. Without a known leader, the node returns a sentence instead, and this gives `undefined`. */
 function leaderOf(json: JsonReader): string | undefined {
   const leader = json.has('leaderId') ? json.text('leaderId') : ''
   return /^[0-9a-f]{128}$/.test(leader) ? leader : undefined
@@ -75,7 +75,7 @@ function readView(method: string, value: unknown): { nodeId: string; view: numbe
 export interface SyncPeer {
   readonly nodeId: string
   readonly blockNumber: number
-  /** 64 hex digits. */
+  /** The hash of the genesis block: 64 hex digits. */
   readonly genesisHash: string
   readonly latestHash: string
 }
@@ -164,7 +164,7 @@ export function readClientVersion(method: string, value: unknown): ClientVersion
 
 /** Result of a management request (protocol/json-rpc §15). */
 export interface ManagementAnswer {
-  /** 0 is success. */
+  /** The result code; 0 is success. */
   readonly code: number
   readonly message: string
 }

@@ -7,13 +7,13 @@ export interface TracedCall {
   /** `CALL`, `STATICCALL`, `DELEGATECALL`, `CALLCODE`, `CREATE`, `CREATE2` or `SELFDESTRUCT`. */
   readonly type: string
   readonly from: string
-  /** A failed creation has none. */
+  /** The called or created address. A failed creation has none. */
   readonly to: string | undefined
   readonly input: Uint8Array
   readonly output: Uint8Array
   readonly value: bigint
   readonly gasUsed: bigint
-  /** Why it failed. Its effects and those of its calls are undone. */
+  /** Why the call failed, if it did. Its effects and those of its own calls are undone. */
   readonly error: string | undefined
   readonly calls: readonly TracedCall[]
 }
@@ -25,9 +25,9 @@ export interface TransactionTrace {
   readonly rows: readonly TracedRow[]
 }
 
-/** The node no longer has the state before the block of the transaction. */
+/** The answer instead of a trace, when the node no longer has the state before the block of the transaction. */
 export interface ExpiredTrace {
-  /** The first block whose transactions it can trace: see `storage.history`. */
+  /** The first block whose transactions the node can trace: see `storage.history`. */
   readonly oldestBlock: number
 }
 

@@ -4,7 +4,7 @@ import { JsonReader, readNumber } from './read.ts'
 export interface PendingTransaction {
   readonly hash: string
   readonly from: string
-  /** All zero for a creation. */
+  /** The receiver; all zero for a creation. */
   readonly to: string
   readonly input: Uint8Array
   readonly nonce: bigint
@@ -15,9 +15,9 @@ export interface PendingTransaction {
   readonly chainId: bigint
   readonly groupId: bigint
   readonly extraData: Uint8Array
-  /** r, s, v (65 bytes) or r, s, public key (128 bytes). */
+  /** The signature: r, s, v (65 bytes) or r, s, public key (128 bytes). */
   readonly signature: Uint8Array
-  /** Only of an Ethereum transaction: its signed bytes. Its `blockLimit` and `groupId` are 0. */
+  /** The signed bytes, only of an Ethereum transaction. Such a transaction has 0 as `blockLimit` and `groupId`. */
   readonly raw?: Uint8Array
 }
 

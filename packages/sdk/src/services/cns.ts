@@ -7,7 +7,7 @@ import { SystemContract } from './system-contract.ts'
 export interface CnsEntry {
   readonly name: string
   readonly version: string
-  /** The registered text. */
+  /** The contract's address, as the text that was registered. */
   readonly address: string
   readonly abi: string
 }
@@ -20,7 +20,10 @@ export class Cns {
     this.#contract = new SystemContract(user, NativeAddress.cns)
   }
 
-  /** Codes: -50000, -50102 invalid address, -51200 the version exists, -51201 the version is too long. */
+  /**
+   * Registers a version of a contract under a name. Codes: -50000, -50102 invalid address, -51200 the version exists, -51201 the version is
+   * too long.
+   */
   registerCns(entry: CnsEntry): Promise<NativeResult> {
     const { name, version, address, abi } = entry
     return this.#contract.write({
@@ -33,12 +36,12 @@ export class Cns {
     return this.#select('selectByName(string)', [name])
   }
 
-  /** At most one. */
+  /** The entries with this name and version: at most one. */
   selectByNameAndVersion(name: string, version: string): Promise<readonly CnsEntry[]> {
     return this.#select('selectByNameAndVersion(string,string)', [name, version])
   }
 
-  /** `0x` text. Throws `SDK_CALL_FAILED` for an unknown version. */
+  /** The address of a version of a name, as `0x` text. Throws `SDK_CALL_FAILED` for an unknown version. */
   async getContractAddress(name: string, version: string): Promise<string> {
     const [address] = await this.#contract.read({
       signature: 'getContractAddress(string,string)',

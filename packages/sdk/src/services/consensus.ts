@@ -31,7 +31,10 @@ export class Consensus {
     this.#contract = new SystemContract(user, NativeAddress.consensus)
   }
 
-  /** Codes: -50000, -51100, -51102 not reachable from the requested node. For a sealer it returns -51104, and sends nothing. */
+  /**
+   * Makes a node a sealer. Codes: -50000, -51100, -51102 not reachable from the requested node. For a sealer it returns -51104, and sends
+   * nothing.
+   */
   async addSealer(nodeId: string): Promise<ConsensusResult> {
     const { client } = this.#contract
     const id = nodeId.toLowerCase()
@@ -41,7 +44,7 @@ export class Consensus {
     return this.#contract.write({ signature: 'addSealer(string)', values: [id] })
   }
 
-  /** Codes: -50000, -51100, -51101 the last sealer, -51102. For an observer it returns -51105, and sends nothing. */
+  /** Makes a node an observer. Codes: -50000, -51100, -51101 the last sealer, -51102. For an observer it returns -51105, and sends nothing. */
   async addObserver(nodeId: string): Promise<ConsensusResult> {
     const { client } = this.#contract
     const id = nodeId.toLowerCase()
@@ -52,7 +55,7 @@ export class Consensus {
     return this.#contract.write({ signature: 'addObserver(string)', values: [id] })
   }
 
-  /** Codes: -50000, -51100, -51101 the last sealer, -51103 not a member of the group. */
+  /** Removes a node from the group. Codes: -50000, -51100, -51101 the last sealer, -51103 not a member of the group. */
   async removeNode(nodeId: string): Promise<ConsensusResult> {
     const { client } = this.#contract
     const id = nodeId.toLowerCase()

@@ -13,7 +13,7 @@ export interface ContractStatus {
   readonly text: string
 }
 
-/** Identifies the state by words of that text (protocol/system-contracts §8). */
+/** The words in the node's sentence that identify each state of a contract (protocol/system-contracts §8). */
 const WORDS: readonly (readonly [string, ContractState])[] = [
   ['frozen', 'frozen'],
   ['nonexistent', 'nonexistent'],
@@ -57,7 +57,7 @@ export class ContractLifeCycle {
     return { state: WORDS.find(([word]) => text.includes(word))?.[1] ?? 'available', text }
   }
 
-  /** `0x` text; empty when there is no contract. */
+  /** The managers of a contract, as `0x` text; empty when there is no contract. */
   async listManager(contract: Address): Promise<readonly string[]> {
     const [, managers] = await this.#contract.read({
       signature: 'listManager(address)',
@@ -67,7 +67,7 @@ export class ContractLifeCycle {
     return Array.isArray(managers) ? managers.map(String) : []
   }
 
-  /** The refusal of 2.x is only a code, so the client adds who manages the contract. */
+  /** Sends a write that only a manager of the contract may make. The refusal of 2.x is only a code, so the client adds who manages the contract. */
   async #manage(signature: string, contract: Address, ...more: Address[]): Promise<NativeResult> {
     try {
       return await this.#contract.write({ signature, values: [contract, ...more].map(address0x) })

@@ -8,7 +8,7 @@ export class CryptoService {
     this.#contract = new NativeContract(user, NativeAddress.crypto)
   }
 
-  /** `0x` text of 32 bytes, on a chain of either suite. */
+  /** The SM3 hash of data as `0x` text of 32 bytes, on a chain of either suite. */
   async sm3(data: Uint8Array): Promise<string> {
     return this.#hash('sm3(bytes)', data)
   }
@@ -17,11 +17,11 @@ export class CryptoService {
     return this.#hash('keccak256Hash(bytes)', data)
   }
 
-  /** Address of the signer, `0x` text; `undefined` for an invalid signature. */
+  /** Verifies an SM2 signature. Returns the address of the signer as `0x` text; `undefined` for an invalid signature. */
   async sm2Verify(signed: {
-    /** 32 bytes, the message of the scheme. */
+    /** The signed hash, 32 bytes, which is the message of the scheme. */
     readonly hash: Uint8Array
-    /** X || Y, 64 bytes. */
+    /** The signer's public key: X || Y, 64 bytes. */
     readonly publicKey: Uint8Array
     readonly r: Uint8Array
     readonly s: Uint8Array

@@ -25,7 +25,7 @@ export class GasCharge {
     return this.#change('deduct(address,uint256)', account, gas)
   }
 
-  /** `undefined` for unknown accounts, contracts and frozen accounts. */
+  /** The remaining gas of an account; `undefined` for unknown accounts, contracts and frozen accounts. */
   async queryRemainGas(account: Address): Promise<bigint | undefined> {
     const [code, gas] = await this.#contract.read({
       signature: 'queryRemainGas(address)',
@@ -35,7 +35,7 @@ export class GasCharge {
     return code === 0n && typeof gas === 'bigint' ? gas : undefined
   }
 
-  /** Takes effect with the next block. */
+  /** Lets an account charge gas. Takes effect with the next block. */
   grantCharger(account: Address): Promise<NativeResult> {
     const values = [address0x(account)]
     return this.#contract.write({ signature: 'grantCharger(address)', values })
@@ -46,7 +46,7 @@ export class GasCharge {
     return this.#contract.write({ signature: 'revokeCharger(address)', values })
   }
 
-  /** `0x` text. */
+  /** The accounts that may charge gas, as `0x` text. */
   async listChargers(): Promise<readonly string[]> {
     const [chargers] = await this.#contract.read({
       signature: 'listChargers()',

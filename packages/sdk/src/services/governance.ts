@@ -54,8 +54,8 @@ export class Governance {
   }
 
   /**
-   * Without a committee, the first member is accepted without a vote. The owner of a group must name itself first,
-   * because any other first member ends its rights: that throws `SDK_SYSTEM_CONTRACT_ERROR`, and nothing is sent.
+   * Votes to add an account to the committee. Without a committee, the first member is accepted without a vote. The owner of a group must
+   * name itself first, because any other first member ends its rights: that throws `SDK_SYSTEM_CONTRACT_ERROR`, and nothing is sent.
    */
   async grantCommitteeMember(account: Address): Promise<NativeResult> {
     const signer = address0x(this.#contract.account.address)
@@ -85,7 +85,7 @@ export class Governance {
     })
   }
 
-  /** `undefined` when the account is not a member. */
+  /** The weight of a committee member; `undefined` when the account is not a member. */
   async queryCommitteeMemberWeight(account: Address): Promise<number | undefined> {
     const [isMember, weight] = await this.#contract.read({
       signature: 'queryCommitteeMemberWeight(address)',
@@ -95,12 +95,12 @@ export class Governance {
     return isMember === true ? Number(weight) : undefined
   }
 
-  /** Percentage of the weights that a proposal must exceed, 0 to 99. */
+  /** Votes on the threshold: the percentage of the weights that a proposal must exceed, 0 to 99. */
   updateThreshold(percent: number): Promise<NativeResult> {
     return this.#contract.write({ signature: 'updateThreshold(int256)', values: [percent] })
   }
 
-  /** Nodes truncate instead of rounding: 29, 57 and 58 are returned as 28, 56 and 57. */
+  /** The threshold of votes, in percent. Nodes truncate instead of rounding: 29, 57 and 58 are returned as 28, 56 and 57. */
   async queryThreshold(): Promise<number> {
     const [percent] = await this.#contract.read({
       signature: 'queryThreshold()',

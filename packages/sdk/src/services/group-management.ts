@@ -6,10 +6,10 @@ import type { Transport } from '../transport.ts'
 export interface NewGroupInit {
   /** Node ids of 128 digits. Each must be connected to the requested node. */
   readonly sealers: readonly string[]
-  /** Milliseconds since the Unix epoch. All nodes of the group need the same value. */
+  /** The time of the genesis block, in milliseconds since the Unix epoch. All nodes of the group need the same value. */
   readonly timestamp: number | bigint
   /**
-   * Low storage prices.
+   * Whether the group has low gas prices for storage.
    * @default false
    */
   readonly isFreeStorage?: boolean

@@ -16,7 +16,7 @@ export class KvTables {
     this.#tables = new Tables(client, account)
   }
 
-  /** Throws `SDK_TABLE_ERROR` with -50001 if the table exists. Other errors throw `SDK_TRANSACTION_FAILED`. */
+  /** Creates a table. Throws `SDK_TABLE_ERROR` with -50001 if the table exists. Other errors throw `SDK_TRANSACTION_FAILED`. */
   async create(
     name: string,
     keyField: string,

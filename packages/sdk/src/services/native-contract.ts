@@ -80,7 +80,7 @@ export class NativeContract {
     return { receipt, code: 0, message: resultCodeMessage(0) }
   }
 
-  /** Throws the errors of `Client.send`. */
+  /** Sends a call as a transaction, and waits for its result. Throws the errors of `Client.send`. */
   async write(call: NativeCall): Promise<NativeResult> {
     const { receipt, code, message } = await this.writeAndDecode(call)
     return { receipt, code, message }
@@ -111,14 +111,14 @@ export class NativeContract {
     return this.client.read(this.account.address, this.address, this.#encode(call))
   }
 
-  /** Reports a contract that is missing or frozen, or lacks the function. With `undefined`, the call can still revert. */
+  /** Why a call cannot work: the contract is missing or frozen, or lacks the function. With `undefined`, the call can still revert. */
   async whyNotCallable(call: NativeCall): Promise<string | undefined> {
     const code = toHex(await this.client.getCode(this.address))
     if (code === '') return 'no contract has this address'
     const data = this.#encode(call)
     const { status, output } = await this.client.call(this.account.address, this.address, data)
     if (status === TransactionStatus.contractFrozen) return 'the contract is frozen'
-    // A proxy lacks the selector, but passes on a result or a reason.
+    // The code of a proxy lacks the selector, so a result or a reason from the call also shows that the function exists.
     const selector = toHex(data.subarray(0, 4)).replace(/^(?:00)+/, '')
     const isKnown = status === 0 || output.length > 0 || code.includes(selector)
     return isKnown ? undefined : `the contract has no function ${call.signature}`
@@ -162,7 +162,7 @@ export class NativeContract {
   }
 }
 
-/** An account with a delegation of EIP-7702 has code too, but is no contract. */
+/** Whether an address has a contract. An account with a delegation of EIP-7702 has code too, but is no contract. */
 export async function isContract(client: Client, address: Address): Promise<boolean> {
   const code = await client.getCode(address)
   return code.length > 0 && delegateIn(code) === undefined

@@ -26,7 +26,7 @@ import {
 
 /** Who owns an account, and whether it is retired. Addresses are `0x` text. */
 export interface AccountOwnership {
-  /** The own account of the member that owns it. */
+  /** The owner of the account: a member, named by the member's own account. */
   readonly owner: string | undefined
   readonly isRetired: boolean
   readonly successor: string | undefined
@@ -42,7 +42,7 @@ async function readIfPresent(
   const selector = selectorOf(`${name}(${types.join()})`, await client.suite())
   const data = concatBytes(selector, encodeAbi(types, values))
   const { status, output } = await client.call(ZERO_ADDRESS, to, data)
-  // GroupMembers answers an unknown function with one word.
+  // Too short an output means that the function is missing: GroupMembers answers an unknown function with one word.
   if (status !== 0 || output.length < 32 * outputs.length) return undefined
   return decodeAbi(outputs, output).map(String)
 }
@@ -50,7 +50,7 @@ async function readIfPresent(
 const named = (address: string | undefined): string | undefined =>
   address === `0x${ZERO_ADDRESS}` ? undefined : address
 
-/** `undefined` in a group that is open, or lacks the extension `ownership`. */
+/** The owner of an account and whether it is retired; `undefined` in a group that is open, or lacks the extension `ownership`. */
 export async function ownershipOf(
   client: Client,
   account: string,
@@ -89,7 +89,7 @@ export function accountOfSuccessor(
     sign(fields) {
       const { to, value, data } = fields
       if (to === undefined) throw new SuccessorDeploysError(address0x)
-      // `Client.replace` signs the content of an earlier transaction again.
+      // A call that is wrapped already is signed as it is, because `Client.replace` signs the content of an earlier transaction again.
       if (to === SUCCESSORS_ADDRESS) return successor.sign(fields)
       const call = encodeAbi(['address', 'address', 'uint256', 'bytes'], [retired, to, value, data])
       const wrapped = concatBytes(selectorOf(SUCCESSOR_CALL, suite), call)
@@ -125,7 +125,7 @@ export async function assertPayable(client: Client, account: string): Promise<vo
   const [acting = address] =
     (await readIfPresent(client, [SUCCESSORS_ADDRESS, 'actingAccount', address], ['address'])) ?? []
   if (acting !== address) throw new UnusableAccountError(address, true, named(acting))
-  // An account that was never registered may still be. A contract needs no registration.
+  // An account that was never registered can be paid, because it may still be registered. A contract needs no registration.
   if (rights !== '' && !(await isContract(client, bareHex(address))))
     throw new UnusableAccountError(address, false)
 }

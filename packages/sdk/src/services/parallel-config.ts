@@ -11,7 +11,7 @@ export class ParallelConfig {
     this.#contract = new SystemContract(user, NativeAddress.parallelConfig)
   }
 
-  /** The first `criticalSize` arguments are the conflict keys. Effective from the next block on. */
+  /** Declares a function as parallel. Its first `criticalSize` arguments are the conflict keys. Effective from the next block on. */
   registerParallelFunction(
     contract: Address,
     signature: string,

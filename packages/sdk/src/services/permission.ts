@@ -11,7 +11,7 @@ import { checksOnlySigners, ownerOfTable } from './table-owner.ts'
 export interface PermissionEntry {
   readonly address: string
   readonly tableName: string
-  /** First block in which it is effective. */
+  /** First block in which the permission is effective. */
   readonly enableNumber: number
 }
 
@@ -60,8 +60,8 @@ export class Permission {
   }
 
   /**
-   * Write a user table. The first grant for a table with an owner lists that owner too, in a transaction before. For a table
-   * without an owner it refuses a contract, because the chain would then refuse every write through that contract.
+   * Lets an account write a user table. The first grant for a table with an owner lists that owner too, in a transaction before. For a
+   * table without an owner it refuses a contract, because the chain would then refuse every write through that contract.
    */
   async grantUserTable(table: string, account: Address): Promise<NativeResult> {
     if (
@@ -165,13 +165,13 @@ export class Permission {
     return this.list('systemConfig')
   }
 
-  /** Call the writing functions of a contract. Codes: -50000 not its manager, -51000, -51003 not a contract. */
+  /** Lets an account call the writing functions of a contract. Codes: -50000 not its manager, -51000, -51003 not a contract. */
   grantContractWrite(contract: Address, account: Address): Promise<NativeResult> {
     const values = [address0x(contract), address0x(account)]
     return this.#contract.write({ signature: 'grantWrite(address,address)', values })
   }
 
-  /** Codes: -50000 not its manager, -51001. */
+  /** Withdraws an account's permission to write a contract. Codes: -50000 not its manager, -51001. */
   revokeContractWrite(contract: Address, account: Address): Promise<NativeResult> {
     const values = [address0x(contract), address0x(account)]
     return this.#contract.write({ signature: 'revokeWrite(address,address)', values })
@@ -211,17 +211,20 @@ export async function ownerToKeep(
   return owner === address0x(account).toLowerCase() ? undefined : owner
 }
 
-/** An account that has delegated to code (EIP-7702) still signs. No contract begins with that byte. */
+/**
+ * Whether code is that of a contract. An account that has delegated to code (EIP-7702) still signs; its code begins with 0xef, as that of
+ * no contract does.
+ */
 const isContract = (code: Uint8Array): boolean => code.length > 0 && code[0] !== 0xef
 
-/** A simultaneous grant may have listed the same account. */
+/** Ignores the refusal that a grant exists, because a simultaneous grant may have listed the same account. */
 function unlessGranted(error: unknown): void {
   const isGranted =
     error instanceof SystemContractError && error.details.nativeCode === ResultCode.grantExists
   if (!isGranted) throw error
 }
 
-/** Adds the command that helps to the refusal of a second owner. */
+/** Adds advice to the refusal of a table's second owner: the console command that lets the address write too. */
 function withWayOn(error: unknown, command: string): unknown {
   if (!isBcosError<TransactionFailedError>(error, 'SDK_TRANSACTION_FAILED')) return error
   if (!error.details.reason.endsWith(' already.')) return error

@@ -13,22 +13,22 @@ export class DagTransfer {
     this.#contract = new SystemContract(user, NativeAddress.dagTransfer)
   }
 
-  /** Codes: -51400 empty name, -51403 exists. */
+  /** Creates a user with a balance. Codes: -51400 empty name, -51403 exists. */
   userAdd(user: string, balance: bigint | number): Promise<NativeResult> {
     return this.#contract.write({ signature: 'userAdd(string,uint256)', values: [user, balance] })
   }
 
-  /** Creates the user if necessary. Codes: -51400, -51401 zero, -51405 too large. */
+  /** Adds to a user's balance, and creates the user if necessary. Codes: -51400, -51401 zero, -51405 too large. */
   userSave(user: string, amount: bigint | number): Promise<NativeResult> {
     return this.#contract.write({ signature: 'userSave(string,uint256)', values: [user, amount] })
   }
 
-  /** Codes: -51400, -51401, -51402 unknown user, -51404 balance too low. */
+  /** Takes an amount from a user's balance. Codes: -51400, -51401, -51402 unknown user, -51404 balance too low. */
   userDraw(user: string, amount: bigint | number): Promise<NativeResult> {
     return this.#contract.write({ signature: 'userDraw(string,uint256)', values: [user, amount] })
   }
 
-  /** Codes: those of {@link userDraw}, -51405. */
+  /** Moves an amount between two users. Codes: those of {@link userDraw}, -51405. */
   userTransfer(from: string, to: string, amount: bigint | number): Promise<NativeResult> {
     return this.#contract.write({
       signature: 'userTransfer(string,string,uint256)',
@@ -36,7 +36,7 @@ export class DagTransfer {
     })
   }
 
-  /** `undefined` for an unknown user. */
+  /** The balance of a user; `undefined` for an unknown user. */
   async userBalance(user: string): Promise<bigint | undefined> {
     const [code, balance] = await this.#contract.read({
       signature: 'userBalance(string)',

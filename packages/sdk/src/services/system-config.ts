@@ -18,12 +18,12 @@ export class SystemConfig {
     this.#contract = new SystemContract(user, NativeAddress.systemConfig)
   }
 
-  /** Codes: -50000 no permission, -51300 unknown setting or invalid value. */
+  /** Changes a setting of the group. Codes: -50000 no permission, -51300 unknown setting or invalid value. */
   setValueByKey(key: SystemConfigKey | (string & {}), value: string): Promise<NativeResult> {
     return this.#contract.write({ signature: 'setValueByKey(string,string)', values: [key, value] })
   }
 
-  /** The stored value; empty when it was never set. */
+  /** The stored value of a setting; empty when it was never set. */
   getValueByKey(key: SystemConfigKey | (string & {})): Promise<string> {
     return this.#contract.client.getSystemConfigByKey(key)
   }

@@ -8,7 +8,7 @@ import type { TransactionReceipt } from '../receipt.ts'
 import { type NativeCall, NativeContract, type NativeResult } from './native-contract.ts'
 import { adviceOnRefusal } from './refusal-advice.ts'
 
-/** A vote that needs further votes is no refusal. */
+/** The result codes of a vote that needs further votes. They are no refusals. */
 const OPEN_VOTES: ReadonlySet<number> = new Set([ResultCode.voteCounted, ResultCode.voteRepeated])
 
 interface Refusal extends Pick<NativeResult, 'code' | 'message'> {
@@ -23,7 +23,7 @@ export class SystemContractError extends SdkError<
 > {
   /** The receipt of the refused transaction; `undefined` if the client has sent none. */
   readonly receipt: TransactionReceipt | undefined
-  /** Who may do it, or another way on. The message ends with it. */
+  /** Who may make the refused write, or another way on. The error's message ends with this advice. */
   readonly advice: string | undefined
 
   constructor(name: string, { code, message, receipt, advice }: Refusal) {

@@ -14,11 +14,11 @@ type Parts = Readonly<Record<string, Readonly<Record<string, unknown>>>>
 
 type Range = { readonly offset?: number; readonly count: number }
 
-/** The contract reads 32 bits, and no key has more rows. */
+/** The largest offset or count of rows that is sent. The contract reads 32 bits, and no key has more rows. */
 const ROWS_MAX = 2 ** 31 - 1
 const ALL_ROWS = { start: 0, end: Infinity }
 
-/** What a transaction or call sends, and what that says. */
+/** A parsed condition: the JSON that a transaction or call sends, and the comparisons and range that it stands for. */
 export interface ReadCondition {
   readonly json: string
   readonly comparisons: readonly Comparison[]
@@ -28,7 +28,7 @@ export interface ReadCondition {
   readonly end: number
 }
 
-/** JSON would write a Map as an empty object, and NaN as null. */
+/** A row or a condition as JSON. It refuses values that JSON would distort: a Map becomes an empty object, and NaN null. */
 export function jsonOf(record: object): string {
   return JSON.stringify(record, (name, value: unknown) => {
     if (typeof value === 'bigint') return String(value)
@@ -44,7 +44,10 @@ export function jsonOf(record: object): string {
   })
 }
 
-/** Throws `COMMON_INVALID_ARGUMENT` or `PROTOCOL_INVALID_CONDITION` for a part that JSON or the contract would drop. */
+/**
+ * Checks a condition, and builds the JSON to send. Throws `COMMON_INVALID_ARGUMENT` or `PROTOCOL_INVALID_CONDITION` for a part that JSON or
+ * the contract would drop.
+ */
 export function readCondition(
   where: Parts,
   range: Range | undefined,
@@ -68,12 +71,12 @@ export function readCondition(
     if (Object.keys(parts).some((name) => !OPERATIONS.some((known) => known === name)))
       assertComparedField(field)
   }
-  // A table can have a field with this name.
+  // The range is merged into `limit`, because a table can have a field with that name.
   if (range) sent['limit'] = { ...sent['limit'], limit: limits[0] }
   return { json: jsonOf(sent), comparisons, ...windowOf(limits, isWrite) }
 }
 
-/** Programs pass `select` their own page objects, which have further members. */
+/** A range of rows as the text `offset,count`. Only a write refuses further members, because programs pass `select` their own page objects. */
 function limitOf({ offset = 0, count, ...others }: Range, isWrite: boolean): string {
   const [other] = Object.keys(others)
   if (isWrite && other !== undefined)
@@ -82,7 +85,10 @@ function limitOf({ offset = 0, count, ...others }: Range, isWrite: boolean): str
   return `${first},${count > ROWS_MAX - first ? ROWS_MAX - first : count}`
 }
 
-/** JSON leaves out `undefined`, so that a write would change rows that it was meant to spare. */
+/**
+ * Throws for a malformed condition. A write may have no `undefined` in it: JSON leaves that out, so the write would change rows that it was
+ * meant to spare.
+ */
 function assertForm(where: Parts, isWrite: boolean): void {
   if (typeNameOf(where) !== 'Object')
     throw new InvalidArgumentError('a condition', "must have the form { price: { eq: '5' } }")
@@ -98,7 +104,10 @@ function assertForm(where: Parts, isWrite: boolean): void {
   }
 }
 
-/** The contract reads `null` as empty text. It writes a fraction with 17 digits, so that 0.1 would not equal the stored text 0.1. */
+/**
+ * The text with which a value is compared; throws for a value that the contract would misread. The contract reads `null` as empty text. It
+ * writes a fraction with 17 digits, so that 0.1 would not equal the stored text 0.1.
+ */
 function textOf(field: string, value: unknown): string {
   if (typeof value === 'string' || typeof value === 'boolean') return String(value)
   if (typeof value === 'number' && Math.abs(value) < 2 ** 63) {

@@ -11,7 +11,7 @@ import { Tables } from './tables.ts'
 
 const INSERT = 'insert(string,string,string,string)'
 const TEXTS = ['string', 'string', 'string', 'string']
-/** These words are part of receipts, so no release can change them. */
+/** Finds the owner in the refusal of a stranger's write. These words are part of receipts, so no release can change them. */
 const OWNER = / belongs to (0x[0-9a-f]{40})\. /
 
 /**
@@ -42,7 +42,7 @@ export async function hasTableOwners(client: Client): Promise<boolean> {
   return ['safe_rules', 'table_owners'].some((name) => extensions?.[name]?.isOn === true)
 }
 
-/** Empty if the call does not fail. */
+/** Why the chain refuses a read-only call in which a random account writes the table; empty if the call does not fail. */
 async function refusalOfStranger(client: Client, table: string): Promise<string> {
   const suite = await client.suite()
   const data = concatBytes(selectorOf(INSERT, suite), encodeAbi(TEXTS, [table, 'key', '{}', '']))

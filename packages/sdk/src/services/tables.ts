@@ -52,7 +52,7 @@ const OVERLAP = 20
 
 const METHOD_NOT_FOUND = -32_601
 
-/** Comparisons of value fields that contain a range. */
+/** The comparisons of a table's value fields, of which at least one is a range, with the table's key field. */
 interface RangeOfTable {
   readonly keyField: string
   readonly comparisons: readonly Comparison[]
@@ -85,7 +85,10 @@ export class Tables {
   /** Whether the node may know `findTableRows`. C++ nodes do not. */
   #asksNode = true
 
-  /** For a range, the node or this class checks the rows of the key. With `checksRows: false` the chain compares, and misses all but whole numbers. */
+  /**
+   * A comparison such as `gt` is checked by the node or by this class, on all rows of the key. With `checksRows: false` the chain compares,
+   * and misses all but whole numbers.
+   */
   constructor(
     client: Client,
     account: SigningAccount,
@@ -96,7 +99,7 @@ export class Tables {
     this.#crud = new NativeContract({ client, account }, NativeAddress.crud)
   }
 
-  /** Refusals: -50000 no permission, -50001 the table exists. An invalid name throws `SDK_TRANSACTION_FAILED`. */
+  /** Creates a table. Refusals: -50000 no permission, -50001 the table exists. An invalid name throws `SDK_TRANSACTION_FAILED`. */
   async create(
     name: string,
     keyField: string,
@@ -107,14 +110,17 @@ export class Tables {
     return accepted(name, await this.#factory.write({ signature, values }))
   }
 
-  /** The `code` of the result is the number of rows. Refusals: -50000 no permission, -50100 unknown table. */
+  /** Adds a row under a key. The `code` of the result is the number of rows. Refusals: -50000 no permission, -50100 unknown table. */
   async insert(name: string, key: string, row: TableRow): Promise<NativeResult> {
     const values = [name, key, jsonOf(row), '']
     const signature = 'insert(string,string,string,string)'
     return accepted(name, await this.#crud.write({ signature, values }))
   }
 
-  /** As {@link insert}. Further refusals: -51502, -51503 the new values contain the key. */
+  /**
+   * Changes the matching rows of a key, with the result and refusals of {@link insert}. Further refusals: -51502, -51503 the new values
+   * contain the key.
+   */
   async update(
     name: string,
     key: string,
@@ -126,7 +132,7 @@ export class Tables {
     return accepted(name, await this.#crud.write({ signature, values }))
   }
 
-  /** As {@link insert}. */
+  /** Removes the matching rows of a key, with the result and refusals of {@link insert}. */
   async remove(
     name: string,
     key: string,
@@ -159,7 +165,7 @@ export class Tables {
     return (await this.#find(name, key, { ...own, isWrite: false, end })).slice(start)
   }
 
-  /** The text to send. Throws `PROTOCOL_INVALID_CONDITION` if the chain would misread a stored value. */
+  /** The condition of a write as the text to send. Throws `PROTOCOL_INVALID_CONDITION` if the chain would misread a stored value. */
   async #forWrite(
     name: string,
     key: string,
@@ -204,7 +210,7 @@ export class Tables {
       take(ofNode)
       return found
     }
-    // The contract applies only the equalities.
+    // Only the equalities are sent to the contract. This class checks the other comparisons.
     const equal = comparisons.filter(({ field }) =>
       comparisons.every((one) => one.field !== field || one.operation === 'eq'),
     )
@@ -218,7 +224,7 @@ export class Tables {
       offset += PAGE - OVERLAP
       page = await read({ offset, count: PAGE })
       if (JSON.stringify(page.slice(0, OVERLAP)) !== seen) {
-        // A block has moved the rows between two pages. A single call sees a single block.
+        // A block has moved the rows between two pages, so all rows are read again in one call, which sees a single block.
         found.length = 0
         take(await read())
         break
@@ -228,7 +234,7 @@ export class Tables {
     return found
   }
 
-  /** The rows that count, as the node has compared them. `null` when it does not, for whatever reason it gives. */
+  /** The matching rows as the node finds them with `findTableRows`. `null` when the node does not compare them, for whatever reason it gives. */
   async #foundByNode(
     name: string,
     key: string,
@@ -246,7 +252,7 @@ export class Tables {
     }
   }
 
-  /** `undefined` for a version that this release does not know. */
+  /** The rules of the chain's version; `undefined` for a version that this release does not know. */
   async #rules(): Promise<VersionRules | undefined> {
     this.#version ??= (await this.#crud.client.node.getClientVersion()).supportedVersion
     try {
@@ -266,7 +272,7 @@ export class Tables {
     return readJson('select', String(text)) as readonly TableRow[]
   }
 
-  /** `undefined` for an unknown table. */
+  /** The columns of a table; `undefined` for an unknown table. */
   async desc(name: string): Promise<TableDescription | undefined> {
     const [keyField, valueFields] = await this.#crud.read({
       signature: 'desc(string)',

@@ -69,7 +69,7 @@ export class BlockWatch implements Subscription {
     this.#end.finish()
   }
 
-  /** Lets `realign` choose the next block. */
+  /** Notes that the chain may have been restored, so that `realign` chooses the next block. */
   doubt(): void {
     this.#isInDoubt = true
   }

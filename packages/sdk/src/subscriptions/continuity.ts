@@ -6,10 +6,10 @@ import { AbandonedBlockError } from '../errors.ts'
 import { type EventPosition, shortHash } from './position.ts'
 import type { SharedBlock, SharedReads } from './shared-reads.ts'
 
-/** A node that is further behind makes a subscription read again from its last event. */
+/** The number of blocks whose hashes a trail keeps. A node that is further behind makes a subscription read again from its last event. */
 const TRAIL_BLOCKS = 1000
 
-/** False while the node is behind this place. Throws `SDK_ABANDONED_BLOCK` when it has another block there. */
+/** Whether the node has the block of a position. False while the node is behind it. Throws `SDK_ABANDONED_BLOCK` when it has another block there. */
 export async function hasReached(
   reads: SharedReads,
   { blockNumber, blockHash }: EventPosition,

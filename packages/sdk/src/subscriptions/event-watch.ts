@@ -29,14 +29,17 @@ export interface EventWatchParts extends WatchParts {
 }
 
 const RETRY_MS = 500
-/** The form of a filter is checked before it is sent, so these codes stand for limits of the node. */
+/**
+ * The codes with which a node refuses a filter for its limits. They cannot mean a malformed filter, because the form is checked before it
+ * is sent.
+ */
 const BEYOND_LIMITS: ReadonlySet<number> = new Set([
   EventCode.invalidRange,
   EventCode.invalidRequest,
 ])
-/** With more logs that wait for the listener, the search of the node pauses. */
+/** The most logs that wait for the listener. With more, the search of the node pauses. */
 const WAITING_MAX = 10_000
-/** With fewer blocks behind the first one, reading them is faster than a search of the index. */
+/** The fewest blocks behind the first one for which the index is searched. With fewer, reading them is faster. */
 const INDEX_BLOCKS_MIN = 3
 /** The codes of a node that does not know the index, and of a group without one. */
 const NO_INDEX: ReadonlySet<number> = new Set([-32_601, -100_010])
@@ -47,16 +50,16 @@ const NO_INDEX: ReadonlySet<number> = new Set([-32_601, -100_010])
  * The position of the last reported log is kept, so that a search can start again with the last block.
  */
 export class EventWatch implements Subscription {
-  /** Whether `stop` has ended it before its last block. */
+  /** Whether `stop` has ended the subscription before its last block. */
   wasStopped = false
   #parts: EventWatchParts
   readonly #end: SubscriptionEnd
   #pattern: LogPattern | undefined
   readonly #isOneByOne: boolean
-  /** The listener has accepted all logs up to here. */
+  /** The position up to which the listener has accepted all logs. */
   #place: EventPosition = before(0)
   #waiting = 0
-  /** Reports are made one after the other. */
+  /** The latest report to the listener. Each waits for the one before it. */
   #lastDelivery: Promise<void> = Promise.resolve()
   #stopSearch: () => void = () => {}
 
@@ -95,7 +98,10 @@ export class EventWatch implements Subscription {
     }
   }
 
-  /** `latest` is resolved to a number now, which also applies after a lost connection. */
+  /**
+   * Finds the position at which the subscription starts. `latest` is resolved to a number at this moment, which also applies after a lost
+   * connection.
+   */
   async #start(): Promise<void> {
     const { logs, queries, reads } = this.#parts
     try {
@@ -115,7 +121,7 @@ export class EventWatch implements Subscription {
       else this.#end.finish()
       return
     }
-    // A search of existing blocks usually ends here.
+    // A search of existing blocks usually ends with this search of the index.
     if (logs.height !== undefined && logs.after === undefined)
       await this.#catchUp(blockNumber, logs.height)
     const { push } = queries.transport
@@ -180,7 +186,7 @@ export class EventWatch implements Subscription {
     if (place !== this.#place) await this.#confirmPosition()
     if (this.#end.isOver) return
     const { logs, queries } = this.#parts
-    // Later logs of a search that has ended would follow a gap.
+    // Logs are ignored once the search has ended, because they would follow a gap.
     let isActive = true
     let stop: (() => void) | undefined
     const leave = (goOn: () => void): void => {
@@ -219,7 +225,7 @@ export class EventWatch implements Subscription {
     if (!isBcosError<EventRefusedError>(error, 'SDK_EVENT_REFUSED')) {
       this.#retry(error, () => this.#search(push))
     } else if (BEYOND_LIMITS.has(error.details.eventCode)) {
-      // The node does not search that far back, or has no room for the filter. Receipts can be read for any block.
+      // The node does not search that far back, or has no room for the filter. So receipts are read instead, which works for any block.
       this.#scan()
     } else {
       this.#end.fail(error)
@@ -263,7 +269,10 @@ export class EventWatch implements Subscription {
     this.#stopSearch = () => blocks.stop()
   }
 
-  /** Abandoned blocks that had no logs for the listener are no error: their successors are read. */
+  /**
+   * Finds the next block to read after a possible restore. Abandoned blocks that had no logs for the listener are no error: their
+   * successors are read.
+   */
   async #realign(trail: Trail): Promise<{ next: number; height: number }> {
     const { reads, timers } = this.#parts
     for (await this.#confirmPosition(); !this.#end.isOver; await this.#confirmPosition()) {
@@ -284,7 +293,7 @@ export class EventWatch implements Subscription {
     return { next: this.#place.blockNumber, height: -1 }
   }
 
-  /** Returns whether it has succeeded. */
+  /** Reads the receipts of one block, and delivers its logs. Returns whether that has succeeded. */
   async #scanBlock(number: number, trail: Trail): Promise<boolean> {
     try {
       const block = await this.#parts.reads.block(number)

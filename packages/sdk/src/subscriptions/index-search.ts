@@ -16,7 +16,7 @@ import type { SharedReads } from './shared-reads.ts'
 export interface SearchedLogs extends WatchedLogs {
   /** The listener needs only logs that have one of these words, as 64 digits, in a topic or in their data. */
   readonly words?: readonly string[] | undefined
-  /** It is asked before the search. If it answers true, any first topic is wanted. */
+  /** Asked before the search whether all events are needed. If it answers true, any first topic is wanted. */
   readonly needsAllEvents?: () => Promise<boolean>
   /** The height that the node has just reported. */
   readonly height?: number | undefined
@@ -42,11 +42,14 @@ type HashedPage = IndexPage<IndexedEvent> & {
 
 const PAGE = 1000
 const DENSE_LOGS = 900
-/** Each first topic needs a query. With more, one query asks for all logs of the contracts. */
+/** The most first topics that get a query each. With more, one query asks for all logs of the contracts. */
 const QUERIES_MAX = 16
-/** With gaps of these kinds, the list of logs is complete up to `indexedBlock`. */
+/** Matches the kinds of gap despite which the list of logs is complete up to `indexedBlock`. */
 const HARMLESS_GAP = /^(?:undone|undecoded|behind)$/
-/** As a party, the index also finds an address behind other bytes, which decoders ignore. */
+/**
+ * Matches a word that fits into an address, and so can be searched for as a party. As a party, the index also finds an address behind other
+ * bytes, which decoders ignore.
+ */
 const SHORT_WORD = /^0{24}/
 
 export class IndexSearch {
@@ -55,7 +58,7 @@ export class IndexSearch {
   readonly #pattern: LogPattern
   /** The condition that narrows the search to logs with a wanted value. */
   readonly #values: Pick<EventFilter, 'party' | 'word'>
-  /** The last block was full of wanted logs. The receipts of the next one probably cost less than a page of the index. */
+  /** Whether the last block was full of wanted logs. The receipts of the next one then probably cost less than a page of the index. */
   #isDense = false
 
   constructor(
@@ -81,7 +84,7 @@ export class IndexSearch {
     while (from <= to) {
       const found = await (this.#isDense ? this.#block(from, to) : this.#part(from, to))
       if (found === undefined) return
-      // After a restore, the logs and the hashes could be of different chains.
+      // All answers must name the same last block: after a restore, the logs and the hashes could be of different chains.
       if (found.anchors.some((one) => one !== (anchor ??= one))) throw new AbandonedBlockError(to)
       yield found
       from = found.last.number + 1

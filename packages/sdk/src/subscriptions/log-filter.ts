@@ -16,7 +16,7 @@ export interface EventLog extends ReceiptLog {
   readonly blockHash: string
   readonly transactionHash: string
   readonly transactionIndex: number
-  /** Position within its receipt. */
+  /** Position of the log within its receipt. */
   readonly logIndex: number
 }
 
@@ -38,11 +38,11 @@ const TOPICS_MAX = 4
 /** A filter with normalised text. */
 export interface LogPattern {
   readonly addresses: ReadonlySet<string>
-  /** An empty set matches everything. */
+  /** The allowed topics at each position. An empty set matches everything. */
   readonly topics: readonly ReadonlySet<string>[]
 }
 
-/** Throws `SDK_EVENT_REFUSED` for more than four topics. */
+/** Normalises a filter. Throws `SDK_EVENT_REFUSED` for more than four topics. */
 export function patternOf({ addresses = [], topics = [] }: LogFilter): LogPattern {
   if (topics.length > TOPICS_MAX) {
     throw new EventRefusedError(EventCode.invalidRequest, `${topics.length} topics, a log has 4`)

@@ -32,7 +32,7 @@ export const shortHash = (hash: string): string => bareHex(hash).slice(0, HASH_D
 
 const digits = (value: number, count: number): string => String(value).padStart(count, '0')
 
-/** Throws `SDK_EVENT_REFUSED`. */
+/** Parses the text of a position. Throws `SDK_EVENT_REFUSED` for other text. */
 export function eventPositionOf(position: string): EventPosition {
   const found = POSITION.exec(position)
   if (found === null) {

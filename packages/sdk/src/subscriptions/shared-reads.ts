@@ -8,15 +8,18 @@ import type { Pace } from '../client/paced-transport.ts'
 import type { RpcError } from '../errors.ts'
 import type { BatchReceipts } from '../json/receipt.ts'
 
-/** A node can have been restored unnoticed during a longer silence. */
+/** How long an answer of the node counts as current. During a longer silence, the node can have been restored unnoticed. */
 export const SILENCE_MS = 2000
-/** Subscriptions that one answer wakes ask again within this many microtasks. A timer is slow in a hidden browser tab. */
+/**
+ * How many microtasks a request waits for equal ones: subscriptions that one answer wakes ask again within this many. A timer is slow in a
+ * hidden browser tab.
+ */
 const GATHER_TURNS = 50
 const RECENT_BLOCKS = 16
 /** Error code of a node for receipts that a block does not have. */
 const NO_RECEIPTS = -40_099
 
-/** Several subscriptions hold the same object, so listeners get copies of its logs. */
+/** The receipts of a block. Several subscriptions hold the same object, so listeners get copies of its logs. */
 export interface SharedBlock extends Pick<BatchReceipts, 'blockNumber' | 'blockHash' | 'receipts'> {
   /** The hash of the block before, as the node has told it after these receipts. */
   readonly previousHash: () => Promise<string>
@@ -29,7 +32,10 @@ interface SharedReadsParts {
   readonly pace: Pace
 }
 
-/** Equal questions share a request that has not been sent yet, so no height or hash is older than its question. */
+/**
+ * The requests of a client's subscriptions. Equal questions share a request that has not been sent yet, so no height or hash is older than
+ * its question.
+ */
 export class SharedReads {
   readonly #parts: SharedReadsParts
   readonly #unsent = new Map<string, () => Promise<unknown>>()
@@ -38,7 +44,10 @@ export class SharedReads {
   readonly #polls = new Map<number, { due: Set<() => void>; cancel: () => void }>()
   #lastRequest: Promise<unknown> | undefined
 
-  /** False for a client that verifies receipts, because the index has no proofs, and once a node has said that it has no index. */
+  /**
+   * Whether subscriptions search the node's index. False for a client that verifies receipts, because the index has no proofs, and once a
+   * node has said that it has no index.
+   */
   usesIndex: boolean
 
   constructor(parts: SharedReadsParts, usesIndex: boolean) {
@@ -64,7 +73,7 @@ export class SharedReads {
     }
   }
 
-  /** The height at which a subscription starts does not wait, so that no later transaction of the client overtakes it. */
+  /** Requests the height. The request with which a subscription starts does not wait, so that no later transaction of the client overtakes it. */
   height(isStart = false): Promise<number> {
     return this.#ask(
       isStart ? 'start' : 'height',
@@ -77,7 +86,10 @@ export class SharedReads {
     return this.#ask(`hash ${number}`, () => this.#parts.queries.getBlockHashByNumber(number))
   }
 
-  /** A subscription asks for the height at its start and after any doubt, so it never gets a block from before that. */
+  /**
+   * The receipts of a block, cached until the next answer about the height. A subscription asks for the height at its start and after any
+   * doubt, so it never gets a block from before that.
+   */
   block(number: number): Promise<SharedBlock> {
     const { clock } = this.#parts
     const known = this.#recent.get(number)
@@ -104,7 +116,7 @@ export class SharedReads {
       const isEmpty =
         isBcosError<RpcError>(error, 'SDK_RPC_ERROR') && error.details.rpcCode === NO_RECEIPTS
       if (!isEmpty) throw error
-      // The code is a general one, so the block must confirm that it has no receipts.
+      // The error code for missing receipts is a general one, so the block must confirm that it has none.
       const { hash, transactions } = await queries.getBlockByNumber(number)
       if (transactions.length > 0) throw error
       return { blockNumber: number, blockHash: hash, receipts: [], previousHash }
@@ -127,7 +139,7 @@ export class SharedReads {
     return get() as Promise<T>
   }
 
-  /** Under a rate the requests leave one at a time, which keeps room for those of the application. */
+  /** Waits until a request may leave. Under a rate limit the requests leave one at a time, which keeps room for those of the application. */
   async #turn(): Promise<void> {
     if (this.#parts.pace.isLimited) await this.#lastRequest
     for (let turn = 0; turn < GATHER_TURNS; turn++) await Promise.resolve()

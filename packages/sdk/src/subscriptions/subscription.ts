@@ -75,7 +75,7 @@ export class SubscriptionEnd {
     this.#refusals = 0
   }
 
-  /** An error of `onError` ends the subscription. Without `onError`, a token that stays refused ends it. */
+  /** Passes an error to `onError`. If that throws, the subscription ends. Without `onError`, a token that stays refused ends it. */
   report(error: unknown): void {
     if (this.#isOver) return
     if (!this.isHeard && isLastingRefusal(error) && ++this.#refusals >= REFUSALS_MAX)

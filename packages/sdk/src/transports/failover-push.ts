@@ -52,7 +52,7 @@ export class FailoverPush implements PushTransport {
     )
   }
 
-  /** Every node delivers a message to all subscribers. */
+  /** Subscribes to a topic on all nodes. Each of them delivers a broadcast, so repetitions are dropped. */
   listen(topic: string, listener: (message: TopicMessage) => void): () => void {
     const seen = new LruMap<string, true>(MESSAGES_MAX)
     return this.#onAll((member) =>

@@ -15,7 +15,7 @@ export interface FailoverOptions {
 const PENALTY_MS = 5000
 /** Interval at which groups and height of each node are requested. */
 const KNOWLEDGE_MS = 10_000
-/** A node that is further behind is used only when no other is available. */
+/** The most blocks by which a node may be behind. One that is further behind is used only when no other is available. */
 const LAG_MAX = 3
 
 /** Refusals that may differ between nodes: unknown group, not a member, not ready, no valid token, no right. */
@@ -147,7 +147,7 @@ class Failover implements Transport {
     return isBcosError<RpcError>(error, 'SDK_RPC_ERROR') && NOT_HERE.has(error.details.rpcCode)
   }
 
-  /** Order: working nodes, nodes that are behind, recently failed nodes; each in the order of the caller. */
+  /** The nodes in the order in which they are tried: working nodes, nodes that are behind, recently failed nodes; each in the order of the caller. */
   #inOrder(groupId: number | undefined): Member[] {
     const nowMs = this.#clock.nowMs()
     const heightOf = (member: Member): number =>
@@ -174,7 +174,7 @@ class Failover implements Transport {
     const answers = this.#members
       .filter(({ askedAtMs }) => isNew || nowMs - askedAtMs > KNOWLEDGE_MS)
       .map((member) => this.#ask(member))
-    // Without an answer, the request itself reports the failure.
+    // A failure is ignored here. If no node answers, the caller's own request reports that.
     const first = Promise.any(answers).catch(() => {})
     if (isNew) await first
   }

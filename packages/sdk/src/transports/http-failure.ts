@@ -3,7 +3,7 @@
  * @module
  */
 
-/** The node's own reasons. Pages of gateways are not shown, because they can repeat the request with its token. */
+/** Matches the node's own reasons for a refusal. Pages of gateways are not shown, because they can repeat the request with its token. */
 const OF_A_NODE =
   /(?:(?<="message":")(?:Unauthorized|Forbidden|Over QPS limit): (?:[^"\\]|\\"){1,200}|^This port needs TLS)/
 

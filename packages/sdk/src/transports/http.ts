@@ -28,7 +28,8 @@ export interface HttpTransportInit extends NodeAddress {
    */
   readonly timeoutMs?: number
   /**
-   * A redirect can send the request to any address. Requests with a token, a login or `ca` never follow one.
+   * Whether redirects are followed. A redirect can send the request to any address. Requests with a token, a login or `ca` never follow
+   * one.
    * @default false
    */
   readonly followsRedirects?: boolean
@@ -37,9 +38,9 @@ export interface HttpTransportInit extends NodeAddress {
 const TIMEOUT_MS_DEFAULT = 10_000
 const TOO_LONG = 413
 const TOO_MANY = 429
-/** Browsers show every redirect as 0. */
+/** The HTTP statuses of a redirect. Browsers show every redirect as 0. */
 const REDIRECTS: ReadonlySet<number> = new Set([0, 301, 302, 303, 307, 308])
-/** A gateway answers so when the node does not. The node may have received the request before. */
+/** The HTTP statuses with which a gateway answers when the node does not. The node may have received the request before. */
 const OUTAGES: ReadonlySet<number> = new Set([502, 503, 504])
 const NO_URL = 'the address of a node looks like http://127.0.0.1:8545'
 const REFUSED_PORT =
@@ -83,7 +84,7 @@ export function localTransport(init: HttpTransportInit): Transport {
 function transportOver(send: Send, init: HttpTransportInit): Transport {
   const { url: given, timeoutMs = TIMEOUT_MS_DEFAULT, followsRedirects = false } = init
   assertTimeout(timeoutMs)
-  // Other text without a scheme may be a path of the page in a browser.
+  // Only `host:port` gets the scheme `http://`. Other text without a scheme may be a path of the page in a browser.
   const full = /^(?:[^/]*@)?(?:[\w.-]+|\[[\da-f:]+\]):\d+(?:[/?]|$)/i.test(given)
     ? `http://${given}`
     : given
@@ -145,7 +146,10 @@ interface HttpAnswer extends PostAnswer {
   readonly url: string
 }
 
-/** Marks an error as one of a rate. The header has seconds or a date, and 0 stands for an unknown time. */
+/**
+ * Marks an error as a refusal for the rate, with the time of the header `Retry-After`. That has seconds or a date, and 0 stands for an
+ * unknown time.
+ */
 function withRetryAfter(error: unknown, header: string | null): unknown {
   if (!isBcosError(error)) return error
   const ms = 1000 * Number(header) || Date.parse(header ?? '') - systemClock.nowMs()
@@ -170,12 +174,12 @@ function resultOf(method: string, { url, status, text }: HttpAnswer): unknown {
 
 function failureOf(url: string, error: unknown): NoConnectionError {
   const { text, code } = causeOf(error)
-  // These errors of the platform contain the whole address.
+  // The text of these errors of the platform is replaced, because it contains the whole address.
   if (/invalid url|unknown scheme|parse url|includes credentials/i.test(text)) {
     return new NoConnectionError(url, 'Invalid URL', { wasSent: false, advice: NO_URL })
   }
   const advice = text === 'bad port' ? REFUSED_PORT : tlsAdvice(code)
-  // A route can also vanish under an open connection.
+  // An error of reading or writing counts as sent, because a route can also vanish under an open connection.
   const wasSent = (advice === undefined && !UNSENT.has(code)) || /^(?:read|write) /.test(text)
   return new NoConnectionError(url, text, {
     wasSent,

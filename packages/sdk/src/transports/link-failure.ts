@@ -33,7 +33,7 @@ const ADVICE: Readonly<
   closed: ['it closed the connection during the TLS handshake', PORT_OR_FILES],
 }
 
-/** `certificate` is that of this client, in PEM. */
+/** Turns a failed TLS connection into an error with advice. `certificate` is that of this client, in PEM. */
 export function explainFailure(error: unknown, certificate: string): Error {
   if (!isBcosError<LinkFailedError>(error, 'LINK_FAILED')) {
     return error instanceof Error ? error : new Error(messageOf(error))

@@ -3,7 +3,7 @@ import type { Transport } from '../transport.ts'
 /** A node and its known state. */
 export class Member {
   readonly transport: Transport
-  /** Time of its last failure. */
+  /** Time of the node's last failure. */
   failedAtMs: number = Number.NEGATIVE_INFINITY
   /** Time of the last state request. */
   askedAtMs: number = Number.NEGATIVE_INFINITY
@@ -14,7 +14,7 @@ export class Member {
     this.transport = transport
   }
 
-  /** A node that is behind does not decrease the height. */
+  /** Notes a reported height of a group. A lower report does not decrease the known height. */
   learnHeight(groupId: number, height: number): void {
     this.heights.set(groupId, Math.max(height, this.heights.get(groupId) ?? 0))
   }

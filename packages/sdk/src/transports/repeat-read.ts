@@ -1,4 +1,4 @@
-/** These methods change nothing, so a node may get them twice. */
+/** Matches the methods that change nothing, so that a node may get them twice. */
 const READ = /^(?:get[A-Z]|call(?:AtBlock)?$)/
 
 /**

@@ -1,7 +1,7 @@
 import type { Timers } from '@bcos-ts/common'
 import { InvalidOptionError } from '@bcos-ts/protocol/internal/parts'
 
-/** A timer with a longer delay fires at once. */
+/** The longest time limit. A timer with a longer delay fires at once. */
 const TIMEOUT_MS_MAX = 2 ** 31 - 1
 
 /** Throws `PROTOCOL_INVALID_OPTION` for a time that would fail every request. */

@@ -69,7 +69,7 @@ type Check = (names: readonly unknown[], method: string) => Promise<unknown>
 export class AnswerVerifier {
   readonly #init: AnswerVerifierInit
   #chain: Promise<Chain> | undefined
-  /** By method. Each returns the answer of the node, or `null` when it has none. */
+  /** The check of each method. Each returns the answer of the node, or `null` when it has none. */
   readonly #checks: Readonly<Record<string, Check>> = {
     getBlockHashByNumber: async ([number]) => {
       const { suite, header } = await this.#header(Number(number))
@@ -115,7 +115,7 @@ export class AnswerVerifier {
     return this.#init.transport.request(method, [this.#init.groupId, ...names])
   }
 
-  /** Failures are not cached. */
+  /** Prepares the verification of the group's blocks, once. Failures are not cached. */
   #open(): Promise<Chain> {
     this.#chain ??= this.#start().catch((error: unknown) => {
       this.#chain = undefined
@@ -150,7 +150,7 @@ export class AnswerVerifier {
     return { header: chainHeaderOf(view), signatures: view.signatures ?? [] }
   }
 
-  /** A node that refuses the method, such as a C++ node, has no proof. */
+  /** Requests the commit proof of a block. A node that refuses the method, such as a C++ node, has no proof. */
   async #commitProof(hash: Uint8Array): Promise<Uint8Array | undefined> {
     const method = 'getCommitProof'
     try {
@@ -168,7 +168,7 @@ export class AnswerVerifier {
     return { ...chain, header: await chain.follower.header(number, { isFinal }) }
   }
 
-  /** The answer describes the verified block, and the one that was requested. */
+  /** Checks that an answer describes the verified block, and the one that was requested. Returns the verified header. */
   async #checkHeader(view: BlockHeaderView, method: string, name: unknown): Promise<BlockHeader> {
     requireUsualSpelling(view)
     const { suite, header } = await this.#header(view.number)
@@ -298,7 +298,7 @@ export class AnswerVerifier {
       throw new Error(`the receipt is not in block ${header.number}`)
     }
     const json = new JsonReader(method, answer)
-    // The hash of a receipt covers neither its message, nor its remaining gas on an older chain.
+    // Fields without a proof are overwritten: the hash of a receipt covers neither its message, nor its remaining gas on an older chain.
     const transactionReceipt = {
       ...recordOf(json.raw('transactionReceipt')),
       statusMsg: statusMessage(receipt.status),

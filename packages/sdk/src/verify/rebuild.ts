@@ -69,7 +69,7 @@ export function flawOf(view: PendingTransaction, suite: CryptoSuite): string | u
 
 const NUMBERS = ['nonce', 'blockLimit', 'gas', 'gasPrice', 'value', 'chainId', 'groupId'] as const
 
-/** The hash covers only the signed bytes, so every other field of the answer is compared with them. */
+/** Whether the fields of an answer are those of the signed bytes. The hash covers only these bytes, so every other field is compared with them. */
 function isShownBy(view: PendingTransaction, transaction: Transaction): boolean {
   return (
     NUMBERS.every((name) => view[name] === transaction[name]) &&

@@ -7,7 +7,7 @@ import { noteHeldBack } from './held-back.ts'
 /** Methods that return `null` for a transaction that is not in a block yet. */
 const OF_A_TRANSACTION = /^getTransaction(?:Receipt)?(?:ByHash)?(?:WithProof)?$/
 
-/** The same connection with verified answers about one group. */
+/** Wraps a transport so that its answers about one group are verified. */
 export function verifiedTransport(init: AnswerVerifierInit): Transport {
   const { transport } = init
   let verifier: AnswerVerifier | undefined
@@ -28,7 +28,7 @@ export function verifiedTransport(init: AnswerVerifierInit): Transport {
       } catch (error) {
         const cause = isBcosError(error, 'SDK_UNVERIFIED') ? error.cause : undefined
         if (!isBcosError(cause, 'LIGHT_NOT_FINAL')) throw error
-        // A transaction whose block is not final yet is not in the chain yet.
+        // A transaction whose block is not final yet counts as not in the chain.
         reason = cause
         return null
       } finally {
@@ -41,7 +41,7 @@ export function verifiedTransport(init: AnswerVerifierInit): Transport {
   return verified
 }
 
-/** A pushed receipt only tells the client to request it with its proof. */
+/** Wraps the pushes of a verifying client. A pushed receipt only tells the client to request it with its proof. */
 function verifiedPush(push: PushTransport): PushTransport {
   return {
     submit: async (method, params) => {

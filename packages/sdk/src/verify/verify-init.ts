@@ -1,8 +1,8 @@
 /** A block whose hash the application knows from a source that it trusts. */
 export interface TrustedPoint {
-  /** 0 is the genesis block. */
+  /** The number of the block; 0 is the genesis block. */
   readonly number: number
-  /** `0x` text. */
+  /** The hash of the block, as `0x` text. */
   readonly hash: string
 }
 
@@ -17,8 +17,7 @@ export interface VerifyInit {
    */
   readonly isFinal?: boolean
   /**
-   * Does not request the headers between the trusted block and the new one. Safe only if the sealers are not sealers of
-   * another group.
+   * Whether the headers between the trusted block and the new one are skipped. Safe only if the sealers are not sealers of another group.
    * @default false
    */
   readonly canSkip?: boolean

@@ -25,7 +25,7 @@ const VERSION_MAX = 3
 const CLIENT_TYPE = 'bcos-ts'
 const SEQ_RANDOM_BYTES = 16
 const HEARTBEAT_MS = 5000
-/** Nodes answer heartbeats, so a connection without data for this time is lost. */
+/** The time without data after which a connection counts as lost. Nodes answer heartbeats. */
 const SILENCE_MS = 20_000
 
 /** Frame types that answer a request with the same seq. */
@@ -39,14 +39,14 @@ const ANSWERS: ReadonlySet<number> = new Set([
 ])
 
 export interface ConnectionParts {
-  /** For error messages. */
+  /** The node's address, for error messages. */
   readonly url: string
   readonly dial: Dial
   readonly timers: Timers
   readonly clock: Clock
   readonly random: RandomSource
   readonly timeoutMs: number
-  /** Frames that the node pushes. */
+  /** Receives the frames that the node pushes. */
   readonly onFrame: (frame: ChannelFrame, connection: Connection) => void
   readonly onClose: (error: NoConnectionError) => void
 }
@@ -61,7 +61,7 @@ interface OpenRequest {
 export class Connection {
   readonly #parts: ConnectionParts
   readonly #decoder = new ChannelFrameDecoder()
-  /** By seq. */
+  /** The requests that wait for an answer, by their `seq`. */
   readonly #requests = new Map<string, OpenRequest>()
   readonly #receipts = new Map<string, Omit<OpenRequest, 'cancelTimeout'>>()
   #wire: Wire | undefined
@@ -151,7 +151,7 @@ export class Connection {
     this.#stopHeartbeat = every(timers, HEARTBEAT_MS, () => this.#beat())
   }
 
-  /** Closes a connection that opened after the time limit. */
+  /** Opens the byte stream within the time limit. A connection that opens later is closed. */
   #dial(): Promise<Wire> {
     const { dial, timers, timeoutMs } = this.#parts
     return new Promise((resolve, reject) => {

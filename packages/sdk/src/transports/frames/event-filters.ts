@@ -28,7 +28,7 @@ export class EventFilters {
     this.#random = random
   }
 
-  /** Throws `SDK_EVENT_REFUSED`, `SDK_NO_CONNECTION`. */
+  /** Registers an event filter with the node. Throws `SDK_EVENT_REFUSED`, `SDK_NO_CONNECTION`. */
   async register(
     connection: Connection,
     request: EventRequest,
@@ -72,7 +72,7 @@ export class EventFilters {
     else handler.onLost(new EventRefusedError(result, SENTENCES[result] ?? 'the filter has ended'))
   }
 
-  /** The connection was lost, which ends all filters. */
+  /** Ends all filters after the connection was lost. */
   lose(error: Error): void {
     const handlers = [...this.#handlers.values()]
     this.#handlers.clear()

@@ -50,7 +50,7 @@ export interface PushLinkOptions {
 }
 
 export interface PushLinkInit extends PushLinkOptions {
-  /** For error messages. */
+  /** The node's address, for error messages. */
   readonly url: string
   readonly dial: Dial
 }
@@ -164,7 +164,7 @@ export class PushLink implements Transport, PushTransport {
       const connection = await opening
       connection?.close('closed by the application')
     } catch {
-      // The connection was never open.
+      // A connection that never opened needs no closing.
     }
   }
 
@@ -219,7 +219,7 @@ export class PushLink implements Transport, PushTransport {
       if (this.#topics.names().length > 0) this.#announce(connection)
       return connection
     } catch (error) {
-      // A connection that ended during its handshake has reported that already.
+      // A connection that ended during its handshake has reported its loss already.
       if (this.#filters === filters && this.#connection !== undefined) this.#onLost()
       throw error
     }
@@ -249,7 +249,7 @@ export class PushLink implements Transport, PushTransport {
     this.#reconnectMs = Math.min(2 * this.#reconnectMs, RECONNECT_MAX_MS)
   }
 
-  /** Combines simultaneous changes. */
+  /** Sends the list of topics to the node soon, once for simultaneous changes. */
   #announceSoon(): void {
     if (this.#isAnnouncing || this.#isClosed) return
     this.#isAnnouncing = true
@@ -265,7 +265,7 @@ export class PushLink implements Transport, PushTransport {
       const connection = await this.#connected()
       if (!isConnecting) this.#announce(connection)
     } catch {
-      // Retries automatically while there are topics.
+      // A failed connection is ignored here: the link connects again by itself while there are topics.
     }
   }
 
@@ -284,7 +284,7 @@ export class PushLink implements Transport, PushTransport {
       const height = readNumber(method, readAnswer(method, fromUtf8(answer.data)))
       this.#topics.tellHeight(groupId, height)
     } catch {
-      // Listeners request the height themselves without a notification.
+      // A failure is ignored: listeners request the height themselves without a notification.
     }
   }
 }

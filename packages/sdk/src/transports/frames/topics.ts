@@ -49,7 +49,7 @@ export class Topics {
     return [...this.#blocks.keys()]
   }
 
-  /** Throws `SDK_INVALID_TOPIC`. */
+  /** Adds a listener for a topic, and returns the function that removes it. Throws `SDK_INVALID_TOPIC`. */
   listen(topic: string, listener: Listener<TopicMessage>): () => void {
     checkTopic(topic)
     return this.#add(this.#messages, topic, listener)
@@ -80,7 +80,7 @@ export class Topics {
     }
   }
 
-  /** The height of a group has changed. */
+  /** Tells the listeners that the height of a group has changed. */
   tellHeight(groupId: number, height: number): void {
     for (const listener of this.#blocks.get(groupId) ?? []) listener(height)
   }
@@ -122,7 +122,10 @@ export class Topics {
     for (const listener of this.#messages.get(topic) ?? []) listener(message)
   }
 
-  /** Answers the node immediately. The verification continues and sends its result later. */
+  /**
+   * Handles the node's request to verify a subscriber of a private topic. It answers immediately; the verification continues and sends its
+   * result later.
+   */
   async #onCertificateRequest(frame: ChannelFrame, connection: Connection): Promise<void> {
     connection.send({ ...frame, result: 0, data: NOTHING })
     try {
@@ -152,12 +155,12 @@ export class Topics {
         data: utf8(JSON.stringify(verdict)),
       })
     } catch {
-      // Without a result the node asks again after a few seconds.
+      // A failure is ignored: without a result, the node asks again after a few seconds.
     }
   }
 }
 
-/** `1,25` in version 1 of the protocol, JSON in later ones. */
+/** The height in a block notification, which is text such as `1,25` in version 1 of the protocol, and JSON in later ones. */
 function heightOf(text: string): number | undefined {
   const plain = /^\d+,(\d+)$/.exec(text)?.[1]
   const digits = plain ?? /"blockNumber"\s*:\s*(\d+)/.exec(text)?.[1]

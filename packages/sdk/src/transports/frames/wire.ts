@@ -1,9 +1,9 @@
-/** Nodes accept messages of at most 16 MiB over WebSocket. The header of a frame has 42 bytes. */
+/** The most data in one frame over WebSocket. Nodes accept messages of at most 16 MiB, and the header of a frame has 42 bytes. */
 export const WEB_SOCKET_DATA_MAX: number = 16_777_216 - 42
 
 /** A duplex byte stream to a node. Methods never throw. */
 export interface Wire {
-  /** One complete frame. */
+  /** Sends one complete frame. */
   write(frame: Uint8Array): void
   close(): void
   /** Maximum length of the data of a frame. @default no limit */
@@ -19,7 +19,7 @@ export interface WireHandler {
 /** Why a connection failed, with advice. */
 export class DialError extends Error {
   override readonly name = 'DialError'
-  /** A question, or a sentence without a full stop. */
+  /** Advice for the user: a question, or a sentence without a full stop. */
   readonly advice: string
 
   constructor(reason: string, advice: string, cause: unknown) {

@@ -9,7 +9,7 @@ export interface FetchInit {
   readonly redirect: 'follow' | 'manual'
 }
 
-/** `fetch` cannot be given an authority. With one, this follows no redirect. */
+/** Like `fetch`, but it can trust the certificate authority `ca`, which `fetch` cannot be given. With `ca`, it follows no redirect. */
 export async function trustingFetch(url: string, init: FetchInit, ca?: string): Promise<Response> {
   if (ca === undefined || !/^https:/i.test(url)) return fetch(url, init)
   const { request } = await import('node:https')

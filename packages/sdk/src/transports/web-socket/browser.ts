@@ -6,7 +6,7 @@ interface CloseEvent {
   readonly reason: string
 }
 
-/** Provided by the platform. */
+/** The WebSocket class that the browser provides. */
 declare class WebSocket {
   constructor(url: string)
   binaryType: string
@@ -50,7 +50,10 @@ export async function openWebSocket(address: NodeAddress, handler: WireHandler):
   })
 }
 
-/** A page cannot set headers. The error for an invalid address would repeat it. */
+/**
+ * Creates the WebSocket with the token in its query, because a page cannot set headers. The browser's error for an invalid address is
+ * replaced, because it would repeat the address.
+ */
 function create(url: string, token: string | undefined): WebSocket {
   const query =
     token === undefined ? '' : `${url.includes('?') ? '&' : '?'}token=${encodeURIComponent(token)}`

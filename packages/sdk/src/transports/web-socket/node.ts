@@ -15,7 +15,7 @@ const OPEN_MS = 10_000
 /** Opens a WebSocket in Node, with a library, because not every version has its own. Rejects after a failure. */
 export async function openWebSocket(address: NodeAddress, handler: WireHandler): Promise<Wire> {
   const url = withoutLogin(address.url)
-  // The error of the library would repeat the address.
+  // The address is checked here, because the library's error would repeat it.
   if (!URL.canParse(url)) throw new DialError('Invalid URL', 'write ws://HOST:PORT', undefined)
   const headers = credentialHeaders(address.url, await tokenOf(address))
   const { WebSocket } = await import('ws')
