@@ -7,14 +7,14 @@ import type { Command } from 'commander'
 import type { CommandContext } from './commands/context.ts'
 
 interface ListedCommand {
-  /** Its arguments, as the general help shows them. */
+  /** The command's arguments, as the general help shows them. */
   readonly operands?: string
-  /** A command that only bcos-ts itself starts has none, and the help hides it. */
+  /** The command's line in the help. A command that only bcos-ts itself starts has none, and the help hides it. */
   readonly description?: string
   readonly load: () => Promise<(context: CommandContext) => void>
 }
 
-/** These commands use only the service of a member. */
+/** The heading in the help of the commands that use only the service of a member. */
 const BUSINESS = 'Do business as a member of an alliance:'
 /** The last group of the help, which also lists the command `help`. */
 const ABOUT = 'About this program:'

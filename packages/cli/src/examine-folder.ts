@@ -20,12 +20,12 @@ import { organisationOf } from './organisation-of.ts'
 interface Examination {
   readonly clock: Clock
   readonly timers?: Timers
-  /** The settings of a relay. */
+  /** The path of a relay's settings file. */
   readonly relay?: string | undefined
   readonly isUnattended?: boolean
 }
 
-/** The folder of a relay need not have a node. */
+/** Examines the node and the relay of a folder. The folder of a relay need not have a node. */
 export async function examineFolder(
   folder: string,
   { clock, timers = systemTimers, relay, isUnattended = false }: Examination,
@@ -43,7 +43,7 @@ export async function examineFolder(
   ]
 }
 
-/** The same, and for an organisation also the conditions of production. */
+/** Like `examineFolder`, and for an organisation it also checks the conditions of production. */
 export async function examineWithConditions(
   folder: string,
   examination: Examination,

@@ -12,7 +12,7 @@ import type { CommandContext } from './commands/context.ts'
 import { versionText } from './commands/version.ts'
 import { guardOwners } from './node-owners.ts'
 
-/** The scripts of 2.x start a node with `-c config.ini` and no command. */
+/** Puts `start` before arguments that begin with `-c`, because the scripts of 2.x start a node with `-c config.ini` and no command. */
 function withCommand(args: readonly string[]): readonly string[] {
   return /^(-c|--config(=|$))/.test(args[0] ?? '') ? ['start', ...args] : args
 }
@@ -34,7 +34,7 @@ export async function main(
   program.hook('preAction', async (_, command) => {
     outcome.isVerbose = command.optsWithGlobals<{ verbose?: boolean }>().verbose === true
     restoreOwners = await guardOwners(command, terminal)
-    // The service knows the names of the groups itself.
+    // Commands for business need no completion of their options, because the service knows the names of the groups itself.
     if (isBusiness(command)) return
     if (command.options.some(({ long }) => long === '--group' || long === '--token-file'))
       await (await import('./member-options.ts')).completeMemberOptions(command)
@@ -80,7 +80,7 @@ function createProgram(terminal: Terminal): Command {
     })
 }
 
-/** An option of every command, at any position. */
+/** Adds `--verbose` to a command and all its subcommands, so that it works at any position. */
 function addVerbose(command: Command): void {
   command.option('--verbose', 'also print the cause of an error')
   for (const inner of command.commands) addVerbose(inner)

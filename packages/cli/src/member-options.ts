@@ -53,7 +53,8 @@ function placeWithoutAddress(command: Command): ReturnType<typeof placeOf> {
   if (typeof named === 'string') return { folder: organisationOf(named), isOwnNode: false }
   if (command.name() === 'console')
     return { folder: organisationAtUrl(URL_DEFAULT), isOwnNode: true }
-  // A command with a folder takes the current one by default. Any other one only needs the names.
+  // A command with a folder argument uses the current folder by default. Any other command only needs the organisation's names, so it also
+  // tries the default folder.
   const nearby = at < 0 ? ['.', FOLDER_DEFAULT] : ['.']
   return { folder: nearby.find((one) => isOrganisation(one)), isOwnNode: false }
 }

@@ -3,10 +3,10 @@ import type { Terminal } from '@bcos-ts/shell/internal'
 import type { Command } from 'commander'
 import { isBusiness } from './command-list.ts'
 
-/** They write nothing for the node. What they create in the current folder, such as keys, belongs to their user. */
+/** The commands that write nothing for the node. What they create in the current folder, such as keys, belongs to their user. */
 const CLIENTS: ReadonlySet<string> = new Set(['console', 'compile', 'account'])
 
-/** For root: returns what gives new files in the folders of the nodes that a command names to the owners of these. */
+/** When root runs a command: returns a function that gives new files in the folders of the named nodes to the owners of those folders. */
 export async function guardOwners(
   command: Command,
   terminal: Terminal,
@@ -14,7 +14,7 @@ export async function guardOwners(
   const isClient = [command, command.parent].some((one) => CLIENTS.has(one?.name() ?? ''))
   // The agent restores the owners for the process of its service.
   if (command.name() === 'run-service') return undefined
-  // The service writes into the folder of its member for `account open`.
+  // `account open` is guarded although it is a client command, because the service then writes into the folder of its member.
   if (process.geteuid?.() !== 0 || (isClient && command.name() !== 'open')) return undefined
   const given: readonly unknown[] = [command.processedArgs, Object.values(command.opts())].flat(2)
   const paths = given.filter((one): one is string => typeof one === 'string' && existsSync(one))

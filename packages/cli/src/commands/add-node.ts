@@ -83,7 +83,7 @@ export function addAddNode({ program, terminal, clock }: CommandContext): void {
 
 type NewNode = Awaited<ReturnType<typeof planNode>>
 
-/** Resolves with the folder of the node. */
+/** Writes the files of a new node, and prints what to do next. Resolves with the folder of the node. */
 async function writeAndReport(node: NewNode, chain: string, terminal: Terminal): Promise<string> {
   const folder = join(chain, node.folder)
   await writeNode(node, chain)
@@ -93,7 +93,7 @@ async function writeAndReport(node: NewNode, chain: string, terminal: Terminal):
   return folder
 }
 
-/** Creates nothing if a group would refuse the account. */
+/** Creates and starts a node, and adds it to its groups. Creates nothing if a group would refuse the account. */
 async function startAndJoin(
   node: NewNode,
   flags: AddNodeFlags & { readonly role: 'sealer' | 'observer'; readonly chain: string },
@@ -120,7 +120,7 @@ async function startAndJoin(
   terminal.print(`It runs, and is ${role} of ${groups}.`)
 }
 
-/** `undefined` for the folder of a chain. Throws for an option that does not fit the folder. */
+/** The request for an additional node of a member; `undefined` for the folder of a chain. Throws for an option that does not fit the folder. */
 function memberRequest(
   folder: string,
   flags: AddNodeFlags,

@@ -204,7 +204,7 @@ async function createAlliance(
 ): Promise<void> {
   const { folder, title } = flags
   const founding = foundingOf(name, flags)
-  // A wrong name must leave no folder behind.
+  // The names of the partners are checked first, because a wrong name must leave no folder behind.
   if (founding !== undefined) partnersOf(founding)
   const origin = {
     kind: 'founder',
@@ -238,7 +238,7 @@ async function createAlliance(
   terminal.print(`When they have their words, run: bcos-ts approve${folderHint(folder)}`)
 }
 
-/** The agent sets it too, but cannot tell anybody when it is refused. */
+/** Sets the organisation's display name, and reports a refusal. The agent sets it too, but cannot tell anybody when it is refused. */
 async function showName(terminal: Terminal, { folder, displayName }: NetworkFlags): Promise<void> {
   try {
     if (displayName !== undefined) await connectAgent(folder).rename({ displayName })
@@ -400,7 +400,7 @@ function addJoin({ alliance, terminal, clock }: Parts, action: CommandContext['a
     )
 }
 
-/** Called by `agent/start.sh`. */
+/** Adds the hidden command `alliance agent`, which `agent/start.sh` calls. */
 function addAgent({ alliance, terminal, clock }: Parts): void {
   alliance
     .command('agent', { hidden: true })

@@ -68,7 +68,7 @@ interface BackupTask {
   readonly full: boolean
 }
 
-/** Returns a function that takes a count of bytes, and shows it every few seconds. It stands still while unchanged rows are read. */
+/** Returns a function that takes a count of bytes, and shows it every few seconds. The count stands still while unchanged rows are read. */
 function progressOf(terminal: Terminal, clock: Clock, what: string) {
   const startMs = clock.nowMs()
   let shownMs = startMs

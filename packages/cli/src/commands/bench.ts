@@ -240,7 +240,7 @@ function chainOpener(options: BenchOptions): BenchInit['openChain'] {
   return async () => ({ ...(await runningChain(urls, groupId)), channel })
 }
 
-/** Also checks that the nodes of one process need no other settings than theirs. */
+/** The storage engine of `--engine`. Also checks that `--one-process` is not combined with settings that its nodes cannot have. */
 function engineOf({ engine, oneProcess, workload }: BenchOptions): string | undefined {
   if (
     oneProcess === true &&
@@ -271,7 +271,7 @@ function channelOf(options: BenchOptions): ChannelTarget | undefined {
   return undefined
 }
 
-/** The sender of load speaks only plain HTTP. */
+/** The URL for an address of `--rpc`. It must be plain HTTP, because the sender of load speaks nothing else. */
 function urlOf(text: string): string {
   const url = text.includes('://') ? text : `http://${text}`
   if (url.startsWith('http://') && URL.canParse(url)) return url

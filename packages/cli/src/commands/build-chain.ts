@@ -200,7 +200,7 @@ async function chainOptions(
   }
 }
 
-/** Flags without a value. */
+/** Converts the flags without a value to options. */
 function switches(flags: BuildChainFlags) {
   return {
     isRpcOpen: flags.openRpc === true,
@@ -221,7 +221,7 @@ function switches(flags: BuildChainFlags) {
   }
 }
 
-/** Without the flags that would change nothing in the chain, which `build_chain.sh` accepts too. */
+/** Drops, with a warning, the flags that would change nothing in the chain, which `build_chain.sh` accepts too. */
 function effectiveFlags(flags: BuildChainFlags, terminal: Terminal): BuildChainFlags {
   const { guomiChannel, guomiCa, ...standard } = flags
   if (flags.binary !== undefined) {

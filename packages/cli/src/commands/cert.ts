@@ -57,7 +57,7 @@ interface IssueFlags {
 }
 
 const DAYS_DEFAULT = '36500'
-/** The agent of an organisation renews only the certificates for P2P, so the others must last. */
+/** The default validity of an organisation's P2P certificates, in days. Its agent renews only these, so the others must last longer. */
 const MEMBER_DAYS = 365
 
 function addIssue(cert: Command, terminal: Terminal): void {

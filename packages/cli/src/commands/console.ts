@@ -140,7 +140,7 @@ function assertOneTarget(folder: string | undefined, { url, channel, websocket }
     throw new UsageError(folder, 'name a folder or an address')
 }
 
-/** New keys belong to the organisation whose node the console uses. A folder that the user names gets the new accounts. */
+/** Where the console keeps new keys: with the organisation whose node it uses. A folder that the user names gets the new accounts. */
 async function organisationKeysOf(
   folder: string | undefined,
   flags: Flags,
@@ -152,7 +152,10 @@ async function organisationKeysOf(
   return own && { keep: own.keep, accounts: isUsual ? own.accounts : undefined }
 }
 
-/** A key that lies nearby signs only for a node on this machine. Another node could pose as the chain of that key. */
+/**
+ * Finds the key files of the chain's owner. A key that lies nearby signs only for a node on this machine, because another node could pose
+ * as the chain of that key.
+ */
 function ownerKeysOf(folder: string | undefined, flags: Flags): ConsoleOptions['ownerKeys'] {
   const isHere = /^(?:127\.0\.0\.1|localhost|\[::1\]):/.test(endpointOf(flags))
   return async (suite) => {
@@ -173,7 +176,7 @@ function pinOption(): Pick<ConsoleOptions, 'pin'> {
   return pin === undefined ? {} : { pin }
 }
 
-/** Without an agent, commands show addresses. */
+/** The organisations of the alliance, for their names. Without an agent there are none, and commands show addresses. */
 async function organisationsOf(folder: string) {
   try {
     return (await connectAgent(folder).directory()).organisations
@@ -183,7 +186,7 @@ async function organisationsOf(folder: string) {
   }
 }
 
-/** The package of the node takes long to load, and only this needs it. */
+/** The JSON-RPC address and the folder of a node. The node's package is imported only here, because it takes long to load. */
 async function nodeAt(folder: string): Promise<{ url: string; nodeFolder: string }> {
   const { readNodeFiles } = await import('@bcos-ts/node')
   const nodeFolder = nodeFolderOf(folder)
@@ -199,7 +202,10 @@ function groupOf(text: string | number): number {
   )
 }
 
-/** A person starts in the first business group of an organisation. Scripts were written for group 1, so they stay there. */
+/**
+ * The group in which the console starts. A person starts in the first business group of an organisation. Scripts were written for group 1,
+ * so they stay there.
+ */
 async function defaultGroup(terminal: Terminal, { memberFolder, command }: Flags): Promise<number> {
   const groups = memberFolder === undefined ? [] : await knownGroups(memberFolder)
   const first = groups.find(({ isOwn }) => isOwn)

@@ -79,7 +79,7 @@ function extensionsIn(options: DevOptions) {
   ]
   if (options.cppMembers === true && (options.ethereum === true || extensions.length > 0))
     throw new UsageError('--cpp-members', 'C++ nodes can run no extension')
-  // Tables have owners through `safe_rules`, so that flag alone must not close the group.
+  // Tables have owners through `safe_rules`, so the flag for `table_owners` alone must not make the group a closed one.
   const others = extensions.filter((name) => name !== 'table_owners')
   return extensionsOfNewGroup(others).has('closed_group') ? extensions : others
 }

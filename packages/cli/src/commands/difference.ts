@@ -51,7 +51,7 @@ export function addDifference({ program, terminal, action }: CommandContext): vo
     )
 }
 
-/** The folder of a node, or the data folder of its group. */
+/** The data to compare with, from the folder of a node or from the data folder of its group. */
 async function otherDataOf(folder: string, groupId: number): Promise<GroupData> {
   const isNode = existsSync(join(nodeFolderOf(folder), 'config.ini'))
   const data = isNode

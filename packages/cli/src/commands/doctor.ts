@@ -29,7 +29,7 @@ interface DoctorOptions {
   readonly connect?: string
   readonly relay?: string
   readonly production?: boolean
-  /** The agent calls it so. */
+  /** Only renews the metrics of the checks. The agent calls the doctor with this option. */
   readonly onlyMetrics?: boolean
 }
 
@@ -78,7 +78,10 @@ export function addDoctor({ program, terminal, clock, timers, action }: CommandC
     )
 }
 
-/** The first problem is shown at the top, because later ones may be its consequence. Each warning has its own remedy. */
+/**
+ * Prints the findings, and returns the exit code. The first problem is shown at the top, because later ones may be its consequence. Each
+ * warning has its own remedy.
+ */
 function report(terminal: Terminal, findings: readonly Finding[]): number {
   const first =
     findings.find(({ state }) => state === 'wrong') ??
@@ -92,7 +95,7 @@ function exitCodeFor(findings: readonly Finding[]): number {
   return findings.some(({ state }) => state === 'wrong') ? EXIT_FAILURE : EXIT_OK
 }
 
-/** The only verdict about an organisation stands at the end. Resolves with whether it is ready. */
+/** Prints the findings about an organisation, with the only verdict at the end. Resolves with whether it is ready. */
 async function reportMember(
   terminal: Terminal,
   folder: string,

@@ -114,8 +114,8 @@ async function encrypt(terminal: Terminal, node: string, options: EncryptOptions
 }
 
 /**
- * Refuses a loss or a leak that no option names. Only the first encryption asks: later copies of an encrypted database are
- * encrypted too.
+ * Refuses an encryption that risks a loss or a leak, unless an option accepts that. Only the first encryption asks: later copies of an
+ * encrypted database are encrypted too.
  */
 function assertChosen(files: NodeFiles, member: string | undefined, options: EncryptOptions): void {
   if (member !== undefined && options.forCppNode === true)
@@ -140,7 +140,7 @@ function assertChosen(files: NodeFiles, member: string | undefined, options: Enc
     )
 }
 
-/** A further node has no keys that its member could not replace. */
+/** Whether a member's keys have no backups. An additional node needs none: it has no keys that its member could not replace. */
 const lacksBackups = (member: string): boolean =>
   readSettings(member).furtherNodeOf === undefined && ownKeysOf(member)?.hasBackups() !== true
 

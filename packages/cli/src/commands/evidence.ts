@@ -110,7 +110,7 @@ async function exportOne(terminal: Terminal, given: string, options: ExportOptio
 
 async function addressOf({ url, folder, ...access }: ExportOptions) {
   if (folder === undefined) return { url, ...(await readAccess(access)) }
-  // The package of the node takes long to load, and only this needs it.
+  // The node's package is imported only here, because it takes long to load.
   const files = (await import('../node-data/node-folder.ts')).openNodeFiles(folder)
   return { url: urlOfNode(files), ...(await readAccess({ ...access, nodeFolder: files.folder })) }
 }

@@ -20,7 +20,7 @@ export function chosenExtensions(flags: object): readonly OptionalExtension[] {
   return optionalExtensions().filter((name) => recordOf(flags)[camelCaseOf(name)] === true)
 }
 
-/** The parser stores the flag `--hidden-transfers` as `hiddenTransfers`. */
+/** The name under which the parser stores an extension's flag: `hiddenTransfers` for `--hidden-transfers`. */
 function camelCaseOf(name: string): string {
   return name.replaceAll(/_(.)/g, (_, letter: string) => letter.toUpperCase())
 }

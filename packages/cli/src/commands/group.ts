@@ -104,7 +104,7 @@ function addCreate({ group, terminal }: Parts): void {
     })
 }
 
-/** Throws `CLI_USAGE` for a regulator that would receive no documents. */
+/** The observers and witnesses of a new group, including its regulators. Throws `CLI_USAGE` for a regulator that would receive no documents. */
 function observersOf(flags: CreateFlags, { members }: AllianceView) {
   const [observers, witnesses] = [[...namesIn(flags.observers)], [...namesIn(flags.witness)]]
   for (const name of namesIn(flags.regulator)) {

@@ -30,7 +30,7 @@ interface ServeOptions extends AccessFiles {
   readonly withoutLogin?: boolean
 }
 
-/** The server has no login, so it must not show more than the node shows to everybody on this machine. */
+/** Refuses an `index serve` that would show more than the node shows to everybody on this machine, because that server has no login. */
 function assertLoginNotNeeded({ url, host, tokenFile, withoutLogin }: ServeOptions): void {
   const hasLogin = tokenFile !== undefined || /^\w+:\/\/[^/]*@|[?&]token=/.test(url)
   if (withoutLogin === true || (isLoopback(host) && !hasLogin)) return
@@ -135,7 +135,7 @@ async function rebuild(
         },
         progress: (block) => terminal.status(`group ${groupId}: block ${block} of ${height}`),
       })
-      // The node may have been started meanwhile.
+      // The node is checked again before the new index is published, because it may have been started meanwhile.
       await assertStopped(stored.dataFolder)
       await assertNotServed(node, stored)
       await draft.publish()

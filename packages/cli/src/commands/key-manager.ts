@@ -68,7 +68,7 @@ export function addKeyManager({ program, terminal, clock }: CommandContext): voi
     })
 }
 
-/** `undefined` admits every client. Whoever is admitted can decrypt the data key of a stolen disk. */
+/** The addresses that may use the key manager; `undefined` admits every client. Whoever is admitted can decrypt the data key of a stolen disk. */
 function allowedClients({ host, allow }: KeyManagerOptions): readonly string[] | undefined {
   if (allow === undefined && !isLoopback(host))
     throw new UsageError(
@@ -78,7 +78,7 @@ function allowedClients({ host, allow }: KeyManagerOptions): readonly string[] |
   return allow === 'all' ? undefined : allow?.split(',').map((one) => one.trim())
 }
 
-/** Always as UTF-8: with another reading of the same file, existing data keys would not open. */
+/** Reads the super key from the first line of a file, always as UTF-8: with another reading of the same file, existing data keys would not open. */
 async function readSuperKey(file: string, terminal: Terminal): Promise<string> {
   const bytes = await readBytes(file)
   const [key = ''] = fromUtf8Document(bytes).split(/\r?\n/)

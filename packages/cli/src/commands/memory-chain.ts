@@ -11,7 +11,7 @@ interface MemoryChainOptions {
 
 const NODES_MAX = 64
 
-/** Started by the benchmark as a process. The first line of output contains the JSON-RPC addresses. */
+/** Adds the hidden command `memory-chain`, which the benchmark starts as a process. The first line of its output contains the JSON-RPC addresses. */
 export function addMemoryChain({ program, terminal, action }: CommandContext): void {
   program
     .command('memory-chain', { hidden: true })

@@ -15,7 +15,7 @@ import { ENCODING } from './options.ts'
 import { addLinks } from './transfers.ts'
 
 const DECIMALS_MAX = 18
-/** The name travels in the mark of each payment. */
+/** The most characters in the name of a batch. The name travels in the mark of each payment. */
 const BATCH_NAME_MAX = 1000
 
 interface CreateFlags extends MemberFlags {

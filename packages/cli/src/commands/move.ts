@@ -23,7 +23,7 @@ interface MoveOptions extends Readonly<Record<string, string | undefined>> {
   readonly group: string
 }
 
-/** Each sets the key of `[storage]` with its name. */
+/** The options for the new storage. Each sets the key of `[storage]` that has its name. */
 const KEY_OPTIONS: Readonly<Record<string, string>> = {
   '--engine <name>': 'embedded: leveldb, or rocksdb for large states',
   '--db-ip <address>': 'address of the server',
@@ -104,7 +104,7 @@ export function addMove({ program, terminal }: CommandContext): void {
   })
 }
 
-/** Throws `CLI_USAGE`. */
+/** The keys of `[storage]` that the options set. Throws `CLI_USAGE`. */
 function keysOf(keyOptions: readonly Option[], given: MoveOptions): Record<string, string> {
   if (!/^\w+$/.test(given.to))
     throw new UsageError('--to', 'name a type of storage, not an address')

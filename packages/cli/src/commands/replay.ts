@@ -131,7 +131,7 @@ function printDifference(terminal: Terminal, difference: Difference): void {
   }
 }
 
-/** Long values start shortly before their first difference. */
+/** Where the excerpt of two differing values starts: for long values, shortly before their first difference. */
 function excerptStart(a: string, b: string): number {
   if (a.length <= EXCERPT_LENGTH && b.length <= EXCERPT_LENGTH) return 0
   let at = 0

@@ -49,7 +49,7 @@ export function addRestore({ program, terminal }: CommandContext): void {
       const node = await openNode(folder)
       const self = nodeIdOfPem(node.files.node.certificate) ?? ''
       const last = height === undefined ? undefined : wholeNumber('--height', height, { min: 0 })
-      // The backup does not show channels that are younger than it.
+      // The relay's settings are looked for too, because the backup does not show channels that are younger than it.
       const kept = await managedRelayFiles(organisationOf(folder) ?? folder)
       const settings = [...kept, join(folder, 'relay.json'), 'relay.json'].find((one) =>
         existsSync(one),

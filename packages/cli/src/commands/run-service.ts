@@ -9,7 +9,7 @@ import { stopSignal } from '../stop-signal.ts'
 import type { CommandContext } from './context.ts'
 import { printLogger } from './print-logger.ts'
 
-/** The agent starts it as a process of its own. */
+/** Adds the hidden command `run-service`, which the agent starts as a process of its own. */
 export function addRunService({ program, terminal, clock }: CommandContext): void {
   program
     .command('run-service', { hidden: true })
@@ -28,7 +28,7 @@ export function addRunService({ program, terminal, clock }: CommandContext): voi
       service.start()
       await stopSignal()
       await service.stop()
-      // The channel and the threads of proofs would delay the stop of the agent.
+      // The child exits at once, because the IPC channel and the threads of proofs would delay the stop of the agent.
       if (child) process.exit(0)
     })
 }

@@ -1,7 +1,7 @@
 import { serveSeeds } from '@bcos-ts/simulation/internal/seeds'
 import type { CommandContext } from './context.ts'
 
-/** Started by `simulate --jobs` as a process that receives seeds. */
+/** Adds the hidden command `simulate-seeds`, which `simulate --jobs` starts as a process that receives seeds. */
 export function addSimulateSeeds({ program }: CommandContext): void {
   program
     .command('simulate-seeds', { hidden: true })

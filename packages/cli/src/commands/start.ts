@@ -57,7 +57,7 @@ export function addStart({ program, terminal, clock, action }: CommandContext): 
         process.on('SIGUSR2', () => node.reloadLogLevel?.())
         const isOver = new AbortController()
         const failure = await Promise.race([node.failure, stopSignal(isOver.signal)])
-        // Listeners of an IPC channel would keep this process alive.
+        // Aborting removes the listeners of the IPC channel, which would keep this process alive.
         isOver.abort()
         await node.stop()
         if (failure !== undefined) {
@@ -70,7 +70,10 @@ export function addStart({ program, terminal, clock, action }: CommandContext): 
     )
 }
 
-/** Scripts wait for `Initializing...` and `is running...` (protocol/files §5). */
+/**
+ * Starts a node, or lets a twin or a standby wait for its turn. Scripts wait for the lines `Initializing...` and `is running...`
+ * (protocol/files §5).
+ */
 async function startOrWait(
   configFile: string,
   options: NodeOptions,
@@ -80,7 +83,7 @@ async function startOrWait(
   const start = async (): Promise<StartedNode> => {
     say('Initializing...')
     const node = await startNode(configFile, { ...options, ...(isTwin && { hasStandby: false }) })
-    // After the caller has begun to listen for signals.
+    // This line is printed only after the caller has begun to listen for signals.
     setImmediate(() => say('The FISCO-BCOS is running...'))
     return node
   }

@@ -69,7 +69,7 @@ export function addToken({ program, terminal, clock }: CommandContext): void {
     })
 }
 
-/** The list with numbers in place of the names of groups. */
+/** A list of groups, with numbers in place of their names. */
 async function numbersOf(place: string, list: string): Promise<string> {
   const folder = organisationOf(place)
   if (folder === undefined || parseGroups(list) !== undefined) return list

@@ -29,7 +29,7 @@ interface TransferFlags extends MemberFlags {
 
 const waiting = (command: Command): Command => reading(command).option(...WAIT_OPTION)
 
-/** `program` is the command `asset`. */
+/** Adds the commands that link an asset to another group. `program` is the command `asset`. */
 export function addLinks({ program, action, ...parts }: CommandContext): void {
   withDecimalMark(waiting(program.command('link')))
     .description('let members pay an own asset to another group, in which it has the same name')

@@ -54,7 +54,7 @@ import { requireOrganisation } from './organisation-folder.ts'
 import { printLogger } from './print-logger.ts'
 import { addressOf, assertHasUsers, assertLoginsHold, type LoginOptions } from './web-logins.ts'
 
-/** The console and its service have little live data, so frequent collections are cheap. */
+/** The V8 flag that lets the heap grow slowly. The console and its service have little live data, so frequent collections are cheap. */
 const HEAP_GROWTH = '--heap-growing-percent=40'
 
 interface WebOptions extends LoginOptions {
@@ -152,7 +152,7 @@ function withKeepOptions(command: Command): Command {
     .addOption(new Option('--kept <settings>').hideHelp())
 }
 
-/** Without options, the command opens the console that the organisation keeps. */
+/** Decides which web console the command runs or changes. Without options, it opens the console that the organisation keeps. */
 async function chooseConsole(
   parts: Pick<CommandContext, 'terminal' | 'clock'>,
   folder: string | undefined,
@@ -185,7 +185,7 @@ async function chooseConsole(
   return parts.terminal.print(`The web console runs already. This link logs you in:\n\n${link}`)
 }
 
-/** `given` has the options of the command line, without the defaults. */
+/** Sets up, changes or removes the web console that runs with the organisation. `given` has the options of the command line, without the defaults. */
 async function changeKept(
   terminal: Terminal,
   folder: string,
@@ -258,7 +258,7 @@ async function serve(
     indexFolder: options.index,
     dataFolder,
   })
-  // The output of a kept console is a log, and the link is a secret.
+  // The login link of a kept console goes into a file, because the link is a secret and that console's output is a log.
   if (options.kept === undefined) printLink(terminal, title, web.loginUrl, dataFolder)
   else writeMemberFile(dirname(dirname(options.kept)), 'consoleLink', `${web.loginUrl}\n`)
   await stopSignal()
@@ -266,7 +266,10 @@ async function serve(
   release?.()
 }
 
-/** Two consoles with one data folder would overwrite each other's webhooks, and send each message twice. */
+/**
+ * Throws if the organisation's running console uses this data folder. Two consoles with one folder would overwrite each other's webhooks,
+ * and send each message twice.
+ */
 async function assertNotKept(folder: string, dataFolder: string): Promise<void> {
   const member = organisationOf(folder)
   if (member === undefined || (await linkOfConsole(member)) === undefined) return
@@ -289,7 +292,7 @@ function printLink(terminal: Terminal, title: string, link: string, dataFolder?:
   terminal.print('Press Ctrl-C to end it.')
 }
 
-/** The token is the only output, so that a script can take it. */
+/** Adds or removes an API token. A new token is the only output, so that a script can take it. */
 async function changeToken(
   terminal: Terminal,
   dataFolder: string | undefined,
@@ -357,7 +360,7 @@ interface Target extends Pick<
   | 'service'
 > {
   readonly title: string
-  /** Called at the end. */
+  /** Called when the web console ends. */
   readonly release?: () => void
 }
 
@@ -427,13 +430,16 @@ export function nodeIn(folder: string, clock: Clock): Target {
   }
 }
 
-/** The service needs the keys of the organisation, so the console of another user has none. */
+/** The service of the member in a folder. It needs the keys of the organisation, so the console of another user has none. */
 function serviceOf(folder: string): ReturnType<typeof serviceInitOf> {
   const isOwn = existsSync(filesOf(folder).settings) && ownKeysOf(folder) !== undefined
   return isOwn ? serviceInitOf(folder) : undefined
 }
 
-/** The folder of a new organisation appears while the console runs. */
+/**
+ * The backups of the keys that browsers create. They are looked up on each use, because the folder of a new organisation appears while the
+ * console runs.
+ */
 function keyBackupsOf(folder: string): WebConsoleInit['keyBackups'] {
   return {
     hasBackups: () => ownKeysOf(folder)?.hasBackups() === true,
@@ -441,7 +447,7 @@ function keyBackupsOf(folder: string): WebConsoleInit['keyBackups'] {
   }
 }
 
-/** The folder of a new organisation must not exist yet, so its console keeps data next to it. */
+/** The default data folder of the web console. The folder of a new organisation must not exist yet, so its console keeps data next to it. */
 function dataFolderOf(folder: string): string | undefined {
   const beside = `${resolve(folder)}-web-console`
   if (existsSync(beside) || !existsSync(folder)) return beside
@@ -449,7 +455,7 @@ function dataFolderOf(folder: string): string | undefined {
     accessSync(folder, constants.W_OK)
     return memberPath(folder, 'webConsole')
   } catch {
-    // The command says where the data are instead.
+    // The folder is not writable. The command says where the data are instead.
     return undefined
   }
 }

@@ -11,7 +11,7 @@ import { Trade } from './trade.ts'
 
 type Visit = readonly [member: MemberName, role: WebRole, task: string]
 
-/** Throws after any failure. Always stops the members. */
+/** Runs the demonstration of an alliance. Throws after any failure, and always stops the members. */
 export async function runAllianceDemo(init: AllianceInit): Promise<void> {
   const { print, stopped } = init
   const say = (line: string): void => print(`   ${line}`)
@@ -55,7 +55,10 @@ function visitsOf([offered, open]: readonly [number, number]): readonly Visit[] 
   ]
 }
 
-/** A browser has one login for each console, so the operator gets another one than the clerk. It needs no service. */
+/**
+ * Starts a web console for a role. A browser has one login for each console, so the operator gets another console than the clerk, without
+ * the service, which it does not need.
+ */
 function openWeb(folder: string, role: WebRole): Promise<WebConsole> {
   const target = nodeIn(folder, systemClock)
   if (role !== 'operator') return startWebConsole(target)

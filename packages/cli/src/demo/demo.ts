@@ -34,7 +34,7 @@ export interface DemoInit {
 const CATCH_UP_TIMEOUT_MS = 60_000
 const BLOCKS_WITHOUT = 3
 
-/** Throws after any failure. Always stops the nodes. */
+/** Runs the demonstration of a chain. Throws after any failure, and always stops the nodes. */
 export async function runDemo(init: DemoInit): Promise<void> {
   const { isGuomi } = init
   const chain = await prepareChain({ ...init, options: { isGuomi, isGuomiChannel: isGuomi } })

@@ -28,11 +28,11 @@ export const GROUP = 'business'
 const HOST = '127.0.0.1'
 const POLL_MS = 100
 const DEADLINE_MS = 180_000
-/** One of these files marks the folder of a demonstration. Only an unfinished one is ever removed. */
+/** The names of the files that mark the folder of a demonstration. Only the folder of an unfinished one is ever removed. */
 const [UNFINISHED, FINISHED] = ['.demo-unfinished', '.demo-finished']
 /**
- * Members run in the background, and would outlive this process. This script stops them when its input ends, so also after `kill -9`.
- * If it has read no line, a member may still be starting, and it stops them once more.
+ * A shell script that stops the members when its input ends, so also after `kill -9`. They run in the background, and would outlive this
+ * process. If the script has read no line, a member may still be starting, and it stops them once more.
  */
 const WATCHDOG =
   'stop() { for one; do sh "$one" & done; wait; }; read -r line || { stop "$@"; sleep 10; }; stop "$@"'
@@ -66,7 +66,10 @@ export class LocalAlliance {
     return join(this.#init.folder, name)
   }
 
-  /** Resolves when the group runs. Throws `CLI_PORT_IN_USE` if the members run already, and `CLI_OUTPUT_EXISTS` for another folder. */
+  /**
+   * Starts the members, and resolves when their group runs. Throws `CLI_PORT_IN_USE` if the members run already, and `CLI_OUTPUT_EXISTS`
+   * for another folder.
+   */
   async start(say: (line: string) => void): Promise<void> {
     const { folder } = this.#init
     const files = existsSync(folder) ? readdirSync(folder) : []
@@ -97,7 +100,7 @@ export class LocalAlliance {
     say(`All four seal the group "${GROUP}". Only the banks write.`)
   }
 
-  /** It can be called at any time, also during `start`. */
+  /** Stops all members. It can be called at any time, also during `start`. */
   async stop(): Promise<void> {
     this.#isStopped = true
     await this.#creating.catch(() => {})
@@ -146,9 +149,9 @@ export class LocalAlliance {
     }
   }
 
-  /** `stop` waits for it, so that no process starts after the others have stopped. */
+  /** Runs a step that starts a process. `stop` waits for it, so that no process starts after the others have stopped. */
   async #launch(start: () => Promise<unknown>): Promise<void> {
-    // A signal arrives only between two turns of the event loop.
+    // The short sleep lets a pending signal arrive, which happens only between two turns of the event loop.
     await sleep(systemTimers, 1)
     this.#assertRunning()
     await (this.#creating = start())
@@ -207,7 +210,7 @@ export class LocalAlliance {
     for (const name of partners) {
       const invitation = invitations.find((one) => one.name === name)?.text ?? ''
       await this.#create(name, { kind: 'candidate', invitation }, say)
-      // The next member starts while this one is admitted.
+      // The admission is not awaited here, so that the next member starts meanwhile.
       admitted = admitted.then(() => this.#admit(name, say))
       admitted.catch(() => {})
     }

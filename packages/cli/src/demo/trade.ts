@@ -34,7 +34,7 @@ const INVOICES = {
 export class Trade {
   readonly #alliance: LocalAlliance
   readonly #clients = new Map<MemberName, ServiceClient>()
-  /** Keys with it belong to this run. Only the first run of a folder creates the asset. */
+  /** A random id for the idempotency keys that belong to this run. Only the first run of a folder creates the asset. */
   readonly #run = toHex(systemRandom.bytes(16))
   #isClosed = false
 
@@ -103,7 +103,7 @@ export class Trade {
     line('closing balance', closing.balance)
   }
 
-  /** Resolves with the numbers of a receivable that has an offer, and of one that has none. */
+  /** Creates two more invoices for the visitor. Resolves with the numbers of a receivable that has an offer, and of one that has none. */
   async leaveWork(): Promise<readonly [offered: number, open: number]> {
     const { offered, open } = INVOICES
     const receivable = await this.#invoice(offered, `offered-${this.#run}`, () => {})
@@ -115,7 +115,7 @@ export class Trade {
     return [receivable, other]
   }
 
-  /** Resolves with the number of the confirmed receivable. */
+  /** Issues an invoice, and lets the debtor confirm it. Resolves with the number of the receivable. */
   async #invoice(
     { goods, amount }: { readonly goods: string; readonly amount: string },
     id: string,
@@ -170,7 +170,7 @@ export class Trade {
     })
   }
 
-  /** Its key makes it safe to repeat a write until the node of the member has the steps before it. */
+  /** Sends a write to a member's service, and repeats it until the member's node has the steps before it. The idempotency key makes that safe. */
   #write<TKind extends Kind>(
     name: MemberName,
     kind: TKind,

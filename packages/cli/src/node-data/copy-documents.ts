@@ -52,7 +52,10 @@ export async function copyDocuments(
   )
 }
 
-/** Whoever has the node's key can fetch its documents from the other parties, so the copy shows that person nothing new. */
+/**
+ * The cipher for the backup of the key of documents, derived from the node's key unless that is in an HSM. Whoever has the node's key can
+ * fetch its documents from the other parties, so the copy shows that person nothing new.
+ */
 function cipherOfKeyCopy({ suite, encryption }: StoredGroup, nodeKey: string) {
   if (isPkcs11Uri(nodeKey.trim())) return encryption?.entries
   const { secretKey } = privateKeyFromPem(nodeKey)

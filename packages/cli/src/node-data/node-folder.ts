@@ -13,12 +13,12 @@ import {
 import { nodeFolderOf } from '@bcos-ts/provision/organisation'
 import { ProbeFailedError, type Terminal, wholeNumber } from '@bcos-ts/shell/internal'
 
-/** Throws `CLI_PROBE_FAILED` for a folder without a node, and the errors of its files and its key manager. */
+/** Opens the node in a folder. Throws `CLI_PROBE_FAILED` for a folder without a node, and the errors of its files and its key manager. */
 export async function openNode(folder: string): Promise<NodeFolder> {
   return openNodeFolder(configOf(folder))
 }
 
-/** The same without its keys and its data. */
+/** Reads the files of the node in a folder, without opening its keys and its data. */
 export const openNodeFiles = (folder: string): NodeFolder['files'] =>
   readNodeFiles(configOf(folder))
 

@@ -28,7 +28,7 @@ const RETIREMENTS = [
   ['release', false, 'vote to end the retirement of an account, and its ownership'],
 ] as const
 
-/** `program` is the command `account`. */
+/** Adds the commands for an organisation's accounts to `program`, which is the command `account`. */
 export function addAccountCommands({
   program,
   terminal,

@@ -51,7 +51,7 @@ export function withBackupFlags(command: Command): Command {
     .option('--backup-minutes <number>', 'time between backups of new blocks (default: 15)')
 }
 
-/** Resolves with `undefined` without `--backup-to`. */
+/** The backup settings that the flags ask for; `undefined` without `--backup-to`. */
 export async function backupRequestOf(flags: BackupFlags): Promise<BackupRequest | undefined> {
   const { backupTo, recoveryFile, passphraseFile, backupMinutes, newRecoveryFile } = flags
   if (backupTo === undefined) {
@@ -60,7 +60,7 @@ export async function backupRequestOf(flags: BackupFlags): Promise<BackupRequest
       return undefined
     throw new UsageError('--backup-to', 'the other options of backups need it')
   }
-  // A file that cannot be written must stop the command before the words exist.
+  // The file for the passphrase is tried first: if it cannot be written, the command must stop before the passphrase exists.
   if (flags.passphraseTo !== undefined && passphraseFile === undefined)
     addSecret(flags.passphraseTo, '')
   return {
@@ -92,7 +92,7 @@ export async function askPassphrase(
   return askPassword(terminal, 'Passphrase of the recovery file: ')
 }
 
-/** Earlier lines stay, because they may open other backups. */
+/** Appends a passphrase to a private file. Earlier lines stay, because they may open other backups. */
 function addSecret(file: string, text: string): void {
   try {
     appendFileSync(file, text, { mode: 0o600, flush: true })
@@ -126,7 +126,7 @@ export function printBackups(
   )
 }
 
-/** A repeated `join` may name the destination that the first one lacked. */
+/** Sets up the backups of an existing folder, if the flags ask for them. A repeated `join` may name the destination that the first one lacked. */
 export async function continueBackups(
   flags: BackupFlags & FolderFlag,
   { terminal, clock }: Pick<AllianceParts, 'terminal' | 'clock'>,
@@ -137,7 +137,7 @@ export async function continueBackups(
   printBackups(terminal, await setUpBackups(flags.folder, request, clock), flags.passphraseTo)
 }
 
-/** A new recovery file has a new recovery key, which the alliance must accept. */
+/** Changes the backup settings. A new recovery file has a new recovery key, which the alliance must accept. */
 async function changeBackups(
   flags: BackupFlags & FormerFlags,
   parts: Pick<AllianceParts, 'terminal' | 'clock'>,

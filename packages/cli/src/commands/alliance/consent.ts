@@ -56,8 +56,8 @@ export async function consentToNewKey(
 }
 
 /**
- * The banks can invite a newcomer into the place of a member of their own. So the choice of the former root key counts only
- * for an organisation that opens its recovery file.
+ * Keeps the trustee that the former root key has chosen, but only for an organisation that opens its recovery file: the banks can invite a
+ * newcomer into the place of a member of their own.
  */
 async function passChoiceOn(
   folder: string,
@@ -71,7 +71,7 @@ async function passChoiceOn(
     saveTrusteeChoice(folder, { name: trustee.name, key: trustee.key })
 }
 
-/** Resolves with whether no mandate lacks its consent any more. */
+/** Signs the consent to a waiting mandate with the recovery file. Resolves with whether no mandate lacks its consent any more. */
 async function signWith(
   file: OpenedFile | undefined,
   { folder, consent: { waiting, recoveryKey } }: FolderFlag & { readonly consent: ConsentView },
@@ -115,7 +115,7 @@ function waysOf({ recoveryKey, trustee, waiting }: ConsentView, withFile: string
 }
 
 interface Change extends FormerFlags {
-  /** See `AllianceControl.proposeMandate`. */
+  /** The new trustee: see `AllianceControl.proposeMandate`. */
   readonly trustee?: string | undefined
   readonly file: OpenedFile | undefined
 }
@@ -137,7 +137,7 @@ async function signChange(
   return (await control.view()).consent
 }
 
-/** Also says what the change still waits for. */
+/** Changes the recovery key or the trustee, and says what the change still waits for. */
 async function changeMandate(change: Change, terminal: Terminal): Promise<void> {
   printMandate(terminal, await signChange(change, terminal))
 }
@@ -204,8 +204,8 @@ function dismissalText(dueMs: number): string {
 }
 
 /**
- * Call it before a new recovery file takes the place of the copy in the folder. The function that it resolves with asks
- * the alliance to accept the new key. An agent that does not run asks by itself later.
+ * Prepares the change to a new recovery key. Call it before a new recovery file takes the place of the copy in the folder. The function
+ * that it resolves with asks the alliance to accept the new key. An agent that does not run asks by itself later.
  */
 export async function prepareNewRecoveryKey(
   flags: FormerFlags,

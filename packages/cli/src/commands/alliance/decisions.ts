@@ -75,7 +75,7 @@ function requestsOf(requests: readonly RequestView[], name: string): Requests {
   throw new RefusedError(`${name} has not asked to join; open requests: ${all || 'none'}`)
 }
 
-/** Of several requests with one name, the words tell the right one. */
+/** Approves a request to join. Of several requests with one name, the verification phrase in `words` tells the right one. */
 async function approve(
   control: AllianceControl,
   [request, next, ...rest]: Requests,

@@ -1,5 +1,5 @@
 /**
- * Gives the commands for stolen keys their agent, their backup and their terminal.
+ * The commands for stolen keys. This file connects them to the agent, the backup and the terminal.
  * @module
  */
 import { existsSync } from 'node:fs'
@@ -32,7 +32,7 @@ import type { FormerFlags, OpenedFile } from './former-file.ts'
 import { FOLDER_OPTION, type FolderFlag } from './member-commands.ts'
 import { RIGHTS, sayOfOldAccount } from './warnings.ts'
 
-/** As for a payment whose outcome is open. */
+/** The exit code of a command that has left work undone. A payment whose outcome is open has the same. */
 const EXIT_UNFINISHED = 3
 
 /** Retires an account, and names its successor. It moves nothing. */
@@ -92,7 +92,7 @@ async function emergencyPartsOf(
   }
 }
 
-/** Returns the exit code. */
+/** Prints what could not be moved, or that everything has moved. Returns the exit code. */
 function reportLeft(terminal: Terminal, left: readonly string[]): number {
   terminal.clearStatus()
   for (const line of left) terminal.say(`Left: ${line}.`)
@@ -134,7 +134,7 @@ export async function assertStaysEncrypted(
     )
 }
 
-/** Resolves with the exit code. */
+/** Takes over the accounts and logins of the member's former folder from its backup. Resolves with the exit code. */
 export async function takeOverFrom(
   terminal: Terminal,
   flags: FolderFlag & EncryptionFlags & TokenFlag,
@@ -186,7 +186,10 @@ export async function takeOverFrom(
   return reportLeft(terminal, left)
 }
 
-/** The end of `join`. A script that has not named the former recovery file replaces its accounts itself. Resolves with the exit code. */
+/**
+ * The last step of `join` with a new root key. A script that has not named the former recovery file replaces its accounts itself. Resolves
+ * with the exit code.
+ */
 export async function afterNewRootKey(
   { terminal, clock }: Pick<CommandContext, 'terminal' | 'clock'>,
   flags: FormerFlags & BackupFlags & EncryptionFlags & TokenFlag,
@@ -207,7 +210,7 @@ export async function afterNewRootKey(
   terminal.status('checking the former backup')
   try {
     const backup = await readBackup(former.keys, {}, clock).catch((error: unknown) => {
-      // The new machine may have mounted the backups elsewhere.
+      // The backups are also looked for at `--backup-to`, because the new machine may have mounted them elsewhere.
       if (backupTo === undefined || !isBcosError(error, 'RECOVERY_DESTINATION')) throw error
       return readBackup(former.keys, { backups: backupTo }, clock)
     })
@@ -221,7 +224,7 @@ export async function afterNewRootKey(
   }
 }
 
-/** `program` is the command `account`. */
+/** Adds the command `replace` to `program`, which is the command `account`. */
 export function addAccountReplacement({ program, terminal, action }: CommandContext): void {
   type Given = string | undefined
   const replace = async (
@@ -246,7 +249,7 @@ export function addAccountReplacement({ program, terminal, action }: CommandCont
       terminal,
       await (old === undefined ? takeOver(parts, undefined) : replaceAccount(parts, old, by)),
     )
-    // A script that names the successor may keep its key elsewhere, and move the assets itself.
+    // With a named successor, assets that are left are no failure: a script may keep its key elsewhere, and move them itself.
     return by === undefined ? code : EXIT_OK
   }
   program
@@ -263,7 +266,7 @@ export function addAccountReplacement({ program, terminal, action }: CommandCont
     .action(action(replace))
 }
 
-/** `program` is the command `account`. */
+/** Adds the command with which an auditor answers a member's recovery. `program` is the command `account`. */
 export function addRecoveryAnswer({ program, terminal, action }: CommandContext): void {
   const answer = async (
     member: string,

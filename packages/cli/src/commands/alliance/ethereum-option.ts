@@ -12,7 +12,7 @@ export interface EthereumFlags {
   readonly cppNodes?: boolean
 }
 
-/** Throws `CLI_USAGE`. */
+/** The chain id of `--ethereum`, if that is given. Throws `CLI_USAGE` for an invalid id, or a flag that conflicts with it. */
 export function chainIdOf({ ethereum, guomi, cppNodes }: EthereumFlags): number | undefined {
   if (ethereum === undefined) return undefined
   if (guomi === true || cppNodes === true)

@@ -54,7 +54,7 @@ export function withFormerFlags(command: Command, purpose: string): Command {
     )
 }
 
-/** Resolves with `undefined` if the flags name no file. Throws `RECOVERY_…` and `CLI_…`. */
+/** Opens the recovery file of `--former-recovery-file`. Resolves with `undefined` if the flags name no file. Throws `RECOVERY_…` and `CLI_…`. */
 export async function openNamedFile(
   flags: FormerFlags,
   name: string,
@@ -78,8 +78,9 @@ export async function openNamedFile(
 }
 
 /**
- * Looks in the working directory, beside the folder, beside the backups, and at the copy in the folder. Without the
- * address of a key, it takes an earlier file only if there is no other. Resolves with `undefined` unless the file opens.
+ * Finds and opens the member's recovery file. It looks in the working directory, beside the folder, beside the backups, and at the copy in
+ * the folder. Without the address of a key, it takes an earlier file only if there is no other. Resolves with `undefined` unless the file
+ * opens.
  */
 export async function openFoundFile(
   flags: FormerFlags,
@@ -119,7 +120,7 @@ async function findFile(
   return new Set(earlier.map(({ file }) => file.publicKey)).size === 1 ? earlier[0] : undefined
 }
 
-/** Resolves with `undefined` if nobody gives a passphrase. */
+/** Opens a recovery file with its passphrase. Resolves with `undefined` if nobody gives one. */
 async function open(
   { path, file }: FoundRecoveryFile,
   { formerPassphraseFile, passphraseFile, encoding }: FormerFlags,
@@ -136,7 +137,7 @@ async function open(
     if (given !== undefined)
       return openWith(await readKnownSecret({ file: given, encoding, isWhole: true }, terminal))
   } catch (error) {
-    // `--passphrase-file` may be meant only for the new file.
+    // After a wrong passphrase the user is asked, because `--passphrase-file` may be meant only for the new recovery file.
     if (!canAsk || !isBcosError(error, 'RECOVERY_PASSPHRASE')) throw error
   }
   const typed = canAsk

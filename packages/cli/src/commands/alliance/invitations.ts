@@ -32,7 +32,7 @@ export interface KindFlags {
   readonly newKey?: boolean
 }
 
-/** A flag that is given twice adds its names. */
+/** Parses a flag with a list of names. A flag that is given twice adds its names to the earlier ones. */
 function addNames(list: string, earlier: readonly string[] = []): readonly string[] {
   return [...earlier, ...namesIn(list)]
 }
@@ -54,7 +54,7 @@ export function withFoundingFlags(command: Command): Command {
     .option('--group <name>', 'name of the first group of these members (default: business)')
 }
 
-/** `undefined` for a command line that names no partner. Throws `CLI_USAGE`. */
+/** The first group and its partners, as the flags name them; `undefined` for a command line that names no partner. Throws `CLI_USAGE`. */
 export function foundingOf(founder: string, flags: FoundingFlags): Founding | undefined {
   const { invite, regulator, participants, witness, group } = flags
   if ((invite ?? regulator ?? participants ?? witness) === undefined) {
@@ -77,7 +77,10 @@ export function foundingOf(founder: string, flags: FoundingFlags): Founding | un
   }
 }
 
-/** Without a flag, an organisation that the first group waits for is invited as what it was named. Throws `CLI_USAGE`. */
+/**
+ * The role in which an organisation is invited. Without a flag, one that the first group waits for gets the role with which it was named.
+ * Throws `CLI_USAGE`.
+ */
 export function partnerOf(name: string, flags: KindFlags, { groups }: AllianceView): Expected {
   const { regulator, participant, witness: isWitness = false, observer, newKey } = flags
   if (

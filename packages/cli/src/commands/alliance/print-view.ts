@@ -13,7 +13,7 @@ import { extensionsOf, optionalExtensions } from '@bcos-ts/protocol/internal/gro
 import { tableOf, type Terminal } from '@bcos-ts/shell/internal'
 import { warnOfFewSealers } from './warnings.ts'
 
-/** Members and pending decisions. */
+/** Prints the members and the pending decisions. */
 export function printMembers(terminal: Terminal, view: AllianceView): void {
   terminal.print(`${view.title}, version ${view.version} of the list of members`)
   const rows = view.members.flatMap((member) => {
@@ -43,7 +43,7 @@ export function printMembers(terminal: Terminal, view: AllianceView): void {
   if (problem !== undefined) terminal.say(`Problem: ${problem}`)
 }
 
-/** What a member without a vote is. */
+/** The kind of a member without a vote, in words. */
 function kindText({ memberKind, isWitness = false }: MemberStanding): string {
   return `${memberKind ?? 'observer'}${isWitness && memberKind !== 'witness' ? ' and witness' : ''}`
 }
@@ -90,14 +90,14 @@ export function requestText(request: RequestView): string {
   return `${name} asks ${wish} from ${endpoint}, invited by ${invitedBy}${withdrawn}. ${votesFor.length} of ${votesNeeded} approvals${declined}${consentText(request)}`
 }
 
-/** The end of a sentence about a request. */
+/** The end of a sentence about a request, which says that it still lacks a consent; empty otherwise. */
 export function consentText(request: RequestView | undefined): string {
   return request?.lacksConsent === true
     ? '; it also needs the consent of its recovery file or its trustee'
     : ''
 }
 
-/** All groups with the roles on their chains, and what is wrong with them. */
+/** Prints all groups with the roles on their chains, and what is wrong with them. */
 export function printGroups(terminal: Terminal, view: AllianceView): void {
   const { ledger = {}, groups } = view
   const rows = groups
@@ -152,7 +152,7 @@ function isOwn({ members }: GroupView, { self }: AllianceView): boolean {
   return members.some(({ name }) => name === self)
 }
 
-/** A node knows only the groups that it runs. */
+/** The state of a group, in words. A node knows it only for the groups that it runs. */
 function statusText({ chain }: RunningView, takesPart: boolean): string {
   if (chain !== undefined) return chain.stop === undefined ? 'running' : 'stopped'
   return takesPart ? 'not on this node yet' : 'of other members'
@@ -212,7 +212,7 @@ function listText(members: readonly ParticipantView[]): string {
     .join(', ')
 }
 
-/** Groups that have stopped, or that refuse an agreed change. */
+/** Prints the groups that have stopped, or that refuse an agreed change. */
 export function printTrouble(terminal: Terminal, { ledger, groups }: AllianceView): void {
   for (const { name, chain } of [{ name: 'Group 1', ...ledger }, ...groups]) {
     const stop = chain && stopText(chain)
@@ -223,7 +223,7 @@ export function printTrouble(terminal: Terminal, { ledger, groups }: AllianceVie
   }
 }
 
-/** Shows the words of an own request once, and each change of its state. */
+/** Returns a function that shows the verification phrase of this organisation's request once, and each change of the request's state. */
 export function requestReporter(terminal: Terminal): (view: AllianceView) => void {
   let [shownPhrase, shownStatus] = ['', '']
   return ({ phase, phrase = shownPhrase, digits, problem }) => {

@@ -110,7 +110,7 @@ export class SetupProcess implements Setup {
     return nowMs - (this.#troubledSinceMs ?? nowMs) >= PATIENCE_MS ? problem : undefined
   }
 
-  /** `undefined` while no agent answers. */
+  /** The agent's view of the alliance; `undefined` while no agent answers. */
   async #view(): Promise<AllianceView | undefined> {
     if (!existsSync(filesOf(this.#folder).settings)) return undefined
     try {
@@ -122,7 +122,7 @@ export class SetupProcess implements Setup {
   }
 }
 
-/** Neither after an equals sign nor after two hyphens, a text of the page becomes an option. */
+/** The command line for a setup request. Texts from the page stand after an equals sign or after `--`, so that none becomes an option. */
 function wordsOf(request: SetupRequest, folder: string): readonly string[] {
   const common = [`--folder=${folder}`, ...(request.host === '' ? [] : [`--host=${request.host}`])]
   if (request.displayName) common.push(`--display-name=${request.displayName}`)

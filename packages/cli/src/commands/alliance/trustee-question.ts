@@ -18,7 +18,7 @@ import type { Command } from 'commander'
 import { Answers, NO, YES } from '../approve/answers.ts'
 
 export interface TrusteeFlags {
-  /** `false`: `--no-trustee`. */
+  /** The value of `--trustee`; `false` for `--no-trustee`. */
   readonly trustee?: string | false
   readonly backupTo?: string
 }
@@ -37,7 +37,7 @@ export function withTrusteeFlags(command: Command): Command {
     .option('--no-trustee', 'let only the recovery file consent, without a question')
 }
 
-/** Throws `CLI_USAGE`. */
+/** The trustee that the founder of an alliance chooses, if any. Throws `CLI_USAGE`. */
 export async function founderTrustee(
   founder: {
     readonly name: string
@@ -64,7 +64,7 @@ export async function founderTrustee(
   return candidateTrustee(offer, flags, terminal)
 }
 
-/** Throws `CLI_USAGE`. */
+/** The trustee that a joining organisation chooses, if any. Throws `CLI_USAGE`. */
 export async function candidateTrustee(
   offer: TrusteeOffer,
   { trustee, backupTo }: TrusteeFlags,
@@ -81,7 +81,7 @@ export async function candidateTrustee(
     `${POWER} The banks can admit a regulator of their own, so call it, and compare the key that "bcos-ts alliance trustee" shows there.`,
   )
   const answer = await askPerson(proposed.name, terminal)
-  // A person can compare the key, so an invitation is not enough.
+  // A person can compare the trustee's key, so the regulator needs that person's yes: an invitation is not enough.
   if (answer === true) return announce({ name: proposed.name, key: proposed.key }, terminal)
   if (backupTo === undefined && hasStandIn) {
     if (answer === false) throw new UsageError('trustee', NEEDS_FILE)
@@ -96,7 +96,7 @@ export async function candidateTrustee(
   return undefined
 }
 
-/** A repeated `join` cannot change the answer, because the alliance may have it already. Throws `CLI_USAGE`. */
+/** Throws `CLI_USAGE` if a repeated `join` chooses another trustee, because the alliance may have the first answer already. */
 export function assertSameTrustee(
   earlier: TrusteeChoice | undefined,
   { trustee }: TrusteeFlags,
@@ -126,7 +126,7 @@ function keptTrustee(
   return named === undefined ? undefined : kept
 }
 
-/** Of several requests and invitations with one name, none is taken. */
+/** The member or invited organisation that `--trustee` names. Of several requests and invitations with one name, none is taken. */
 function partyNamed({ parties }: TrusteeOffer, text: string): TrusteeChoice {
   const [party, second] = parties.filter((one) => isNamedBy(one, text))
   if (party !== undefined && second === undefined) return party
@@ -147,7 +147,10 @@ function announce(choice: TrusteeChoice, terminal: Terminal): TrusteeChoice {
   return choice
 }
 
-/** `undefined` without an answer. A script that reads the output may have inherited the input of a terminal. */
+/**
+ * Asks whether `name` should be the trustee; `undefined` without an answer. Input and output must both be terminals, because a script that
+ * reads the output may have inherited the input of one.
+ */
 async function askPerson(name: string, terminal: Terminal): Promise<boolean | undefined> {
   if (!isTty(terminal.input) || !isTty(terminal.output)) return undefined
   const answers = new Answers({ terminal, timers: systemTimers })

@@ -37,7 +37,7 @@ export function warnOfFewSealers(
   )
 }
 
-/** For the groups whose only sealer gets another key or node. */
+/** Warns of each group whose only sealer gets another key or node. */
 export function warnOfOnlySealer(
   terminal: Terminal,
   groups: readonly GroupView[],
@@ -52,7 +52,7 @@ export function warnOfOnlySealer(
   }
 }
 
-/** The assets of an account that has no owner are lost with its key. */
+/** Warns of accounts that this organisation does not own. The assets of an account that has no owner are lost with its key. */
 export function warnOfUnowned(terminal: Terminal, accounts: readonly AccountView[]): void {
   for (const { group, account } of accounts.filter(({ owner }) => owner === 'other'))
     terminal.say(
@@ -100,7 +100,7 @@ export async function warnOfAssets(
   return items.length > 0 || hasHidden
 }
 
-/** A script does not leave assets behind unasked. Throws `CLI_USAGE`. */
+/** Throws `CLI_USAGE` without a terminal, so that a script does not leave assets behind unasked. */
 export function assertCanAsk(terminal: Terminal): void {
   if (isTty(terminal.input)) return
   throw new UsageError('leave', 'these assets would stay behind; move them first, or add --yes')
@@ -125,7 +125,7 @@ function warnOfHiddenAssets(
   return true
 }
 
-/** A proposed group leaves out an extension that the agent of one of its members does not know. */
+/** Warns if a proposed group leaves out an extension, because the agent of one of its members does not know it. */
 export function warnOfOmittedExtensions(terminal: Terminal, group: GroupView): void {
   const closed = group.protection === 'closed' ? {} : undefined
   const extensions = extensionsOf({ ...group, closed })

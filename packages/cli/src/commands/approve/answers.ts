@@ -5,7 +5,7 @@ import type { CommandContext } from '../context.ts'
 export const YES: RegExp = /^(?:y|yes|是)$/i
 export const NO: RegExp = /^(?:n|no|否)$/i
 
-/** An input that is no terminal may be inherited from a program that never writes to it. */
+/** How long to wait for the first and for later lines of an input that is no terminal. It may be inherited from a program that never writes to it. */
 const PATIENCE_MS = { first: 2000, later: 10_000 }
 
 /** The answers of a person at a terminal, or the lines of a pipe or a file. */
@@ -30,7 +30,7 @@ export class Answers {
     return this.isTerminal || this.#lines.length > 0
   }
 
-  /** `undefined` when there are no more answers. */
+  /** Asks a question, and reads the answer; `undefined` when there are no more answers. */
   async ask(question: string): Promise<string | undefined> {
     if (this.isTerminal) return this.#askPerson(question)
     this.#parts.terminal.say(question.trimEnd())
@@ -42,7 +42,7 @@ export class Answers {
     this.#reader?.close()
   }
 
-  /** The terminal is read only during a question, so Ctrl-C ends the command at all other times. */
+  /** Asks a question at the terminal. The terminal is read only during a question, so Ctrl-C ends the command at all other times. */
   #askPerson(question: string): Promise<string | undefined> {
     const { input, errors: output } = this.#parts.terminal
     const reader = createInterface({ input, output, terminal: true })
@@ -69,7 +69,7 @@ export class Answers {
     const reader = createInterface({ input: this.#parts.terminal.input, terminal: false })
     reader.on('line', (line) => {
       this.#lines.push(line)
-      // An endless input must not fill the memory.
+      // Reading pauses after each line, so that an endless input does not fill the memory.
       if (!this.#isOver) reader.pause()
       this.#wake?.()
     })

@@ -52,7 +52,10 @@ export function printGaps({ terminal }: ApprovalSession, { moreFrom, unread }: I
     terminal.say(`Warning: votes in ${group} may be missing: ${visible(reason)}`)
 }
 
-/** A name stands only for a request, whose words say exactly what is approved. Resolves with whether all went well. */
+/**
+ * Decides the inbox item with this id or name. A name stands only for a request, whose verification phrase says exactly what is approved.
+ * Resolves with whether all went well.
+ */
 export async function decideNamed(
   session: ApprovalSession,
   name: string,
@@ -83,7 +86,7 @@ export async function decideNamed(
     try {
       return await decide(session, item, { isApproved, words })
     } catch (error) {
-      // Of several requests with one name, the words tell the right one.
+      // Of several requests with one name, the verification phrase tells the right one.
       if (!isBcosError(error, 'ALLIANCE_REFUSED')) throw error
     }
   }
@@ -94,7 +97,10 @@ function wordsQuestion({ name }: InboxItem): string {
   return `Call ${name}, and type the words or digits that it reads to you: `
 }
 
-/** Resolves with `false` if a group has started and does not run in time, or if a declined trustee stays. */
+/**
+ * Sends the answer to an inbox item, and prints the outcome. Resolves with `false` if a group has started and does not run in time, or if a
+ * declined trustee stays.
+ */
 export async function decide(
   session: ApprovalSession,
   item: InboxItem,

@@ -8,13 +8,16 @@ import { visible } from '@bcos-ts/shell/internal'
 import { NO, YES } from './answers.ts'
 import { decide, type ApprovalSession, printGaps, printInbox } from './decide.ts'
 
-/** A person can try for ever. A pipe could be endless. */
+/** The most answers that are read from a pipe for one item, because a pipe could be endless. A person can try for ever. */
 const PIPED_ATTEMPTS_MAX = 3
 const LATER = /^(?:|later|skip)$/i
 
 type Result = 'done' | 'later' | 'failed' | 'ended'
 
-/** Reads the inbox again after each answer, because one decision can bring the next. Resolves with whether all went well. */
+/**
+ * Asks for a decision on each item, and reads the inbox again after each answer, because one decision can bring the next. Resolves with
+ * whether all went well.
+ */
 export async function walkThrough(session: ApprovalSession): Promise<boolean> {
   const { control, terminal, answers } = session
   let inbox = await control.inbox()
@@ -42,7 +45,7 @@ export async function walkThrough(session: ApprovalSession): Promise<boolean> {
   return isFine
 }
 
-/** Also resolves with whether an answer was refused. */
+/** Asks about one item until it is decided or put off, or the answers end. Also resolves with whether an answer was refused. */
 async function settle(
   session: ApprovalSession,
   item: InboxItem,
@@ -64,7 +67,7 @@ async function settle(
       if (item.kind !== 'request' && !answers.isTerminal) break
     }
   }
-  // The remaining lines were written for other questions.
+  // The answers end here, because the remaining piped lines were written for other questions.
   return ['ended', true]
 }
 

@@ -56,10 +56,10 @@ export function withDecimalMark(command: Command): Command {
   return command.addOption(mark.choices(['.', ',']))
 }
 
-/** For a command that takes an amount. */
+/** Adds the options of a command that takes an amount. */
 export const withAmount = (command: Command): Command => withDecimalMark(writing(command))
 
-/** For a command that pays an amount. */
+/** Adds the options of a command that pays an amount. */
 export function paying(command: Command): Command {
   return withAmount(command).option(
     '--accept-auditor <keys>',
@@ -72,7 +72,7 @@ export const limitOf = ({ limit = '' }: MemberFlags): number => wholeNumber('--l
 export const numberOf = (what: string, text: string): number =>
   wholeNumber(what, text.normalize('NFKC'), { max: 999_999_999 })
 
-/** Throws `CLI_USAGE` for a further node. */
+/** The settings of the service of the member in a folder. Throws `CLI_USAGE` for an additional node, which has no keys. */
 export function memberServiceOf(folder: string): ServiceInit {
   const init = serviceInitOf(folder)
   if (init !== undefined) return init

@@ -12,7 +12,7 @@ import { withMemberContext, type MemberFlags, memberServiceOf, reading } from '.
 
 export const loadStaff = (): Promise<typeof Staff> => import('@bcos-ts/web/internal/staff')
 
-/** `program` is the command `operations`. */
+/** Adds the commands of the folder's owner to `program`, which is the command `operations`. */
 export function addOwnerCommands({ program, action, ...parts }: CommandContext): void {
   reading(program.command('reset-rule'))
     .description('set the approval rule again without a second person, if its people cannot')

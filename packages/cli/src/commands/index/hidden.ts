@@ -15,20 +15,20 @@ import { type Client, generateAccount, NativeContract } from '@bcos-ts/sdk'
 import { withHiddenAmounts } from '@bcos-ts/sdk/audit'
 import { type Readings, readingsOfUser } from '@bcos-ts/shell/internal/sealed'
 
-/** No vote can have frozen a new account. */
+/** The contract of hidden assets, called from a new account, which no vote can have frozen. */
 const contractOf = async (client: Client): Promise<NativeContract> =>
   new NativeContract(
     { client, account: generateAccount(await client.suite()) },
     HIDDEN_ASSET_ADDRESS,
   )
 
-/** "index serve" answers no calls, and has no receipts. */
+/** Turns a refused request into `undefined`, because "index serve" answers no calls, and has no receipts. */
 function unlessUnanswered(error: unknown): undefined {
   if (isBcosError(error, 'SDK_RPC_ERROR') || isBcosError(error, 'SDK_CALL_FAILED')) return undefined
   throw error
 }
 
-/** Asks once for each asset. The answer is `undefined` if the decimals cannot be read. */
+/** Returns a function that reads the decimals of a hidden asset, once for each asset. It gives `undefined` if they cannot be read. */
 export function decimalsReader(
   client: Client,
   warn: (text: string) => void,

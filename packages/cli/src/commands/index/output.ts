@@ -58,7 +58,7 @@ export async function writeReport(
   return undefined
 }
 
-/** An address has its name above it. */
+/** The text of a table cell. An address has its name above it. */
 function cellOf(row: ReportRow, column: string): string {
   const ofToken =
     column === 'token' ? [row['symbol'], row['token_id'] && `#${row['token_id']}`] : []
@@ -85,7 +85,7 @@ async function* first(pages: Pages, count: number): Pages {
   }
 }
 
-/** The file appears only when it is complete. */
+/** Writes a report as a CSV file, which appears only when it is complete. */
 async function writeCsv(
   terminal: Terminal,
   pages: Pages,

@@ -77,7 +77,7 @@ interface Asked {
 interface Query {
   readonly description: string
   readonly options: readonly (keyof typeof OPTIONS)[]
-  /** The columns on a terminal. Files have all. */
+  /** The columns that a terminal shows. Files have all columns. */
   readonly shown: readonly string[]
   readonly rows: (
     asked: Asked,
@@ -277,7 +277,10 @@ async function withKey(client: Client, terminal: Terminal, options: QueryOptions
   return { ...index, transfers: transfersFor(client, key.secretKey) }
 }
 
-/** An address can be that of a query server or of "index serve", which has no peers to compare with. */
+/**
+ * The gap that warns of a node which is behind its group. With `--url` there is no check: the address can be that of a query server or of
+ * "index serve", which has no peers to compare with.
+ */
 async function gapsOfNode(client: Client, { url }: PlaceOptions, block: number): Promise<GapList> {
   const gaps = new GapList()
   const reason = url === undefined ? await whyOutdated(client, systemTimers) : undefined
