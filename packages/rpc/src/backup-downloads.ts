@@ -1,7 +1,7 @@
 import type { NodeService } from '@bcos-ts/protocol/ports'
 import type { Download } from './http.ts'
 
-/** `GET /backup?group=1&since=120`. */
+/** Serves the backup of a group as a download, such as `GET /backup?group=1&since=120`. */
 export function backupDownloads(node: NodeService): Readonly<Record<string, Download>> {
   return {
     '/backup': (query) => {

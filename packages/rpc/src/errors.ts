@@ -83,7 +83,7 @@ export class OwnMethodError extends RpcError {
   /** The member `error` of the answer. */
   readonly answer: JsonObject
 
-  /** The node logs `cause`: an error of a database driver has a code too. */
+  /** `answer` goes to the client. The node also logs `cause`, because an error with a code can be that of a database driver. */
   constructor(answer: JsonObject, cause: unknown) {
     super('RPC_INTERNAL')
     this.answer = answer

@@ -32,7 +32,7 @@ export function refuseMalformed(error: Error, socket: Duplex): void {
 const HEADERS_TOO_LONG =
   'HTTP/1.1 431 Request Header Fields Too Large\r\nConnection: close\r\nContent-Length: 0\r\n\r\n'
 
-/** Header and body are sent together when both are text. */
+/** Sends an HTTP response. Header and body go out together when both are text. */
 export function respond(response: ServerResponse, status: number, body: string): void {
   response.writeHead(status, { ...JSON_TYPE, 'Content-Length': Buffer.byteLength(body) })
   response.end(body)
@@ -51,7 +51,7 @@ export function allowPage(response: ServerResponse, origin: string): void {
 export function respondToOptions({ headers }: IncomingMessage, response: ServerResponse): void {
   response.writeHead(200, {
     Allow: 'POST, OPTIONS',
-    // The origin decides. Tokens and libraries bring headers of their own.
+    // All requested headers are allowed, because the origin decides about access. Tokens and libraries bring headers of their own.
     'Access-Control-Allow-Headers':
       headers['access-control-request-headers'] ?? 'origin, content-type, accept',
     DAV: '1',

@@ -16,7 +16,7 @@ import { pathOf, queryOf } from './management-access.ts'
 export interface HttpPagesInit {
   /** The text for `GET /metrics`, in the format of Prometheus. @default nothing is served there */
   readonly metrics?: () => string
-  /** The same for an asynchronous source, such as `prom-client`. Takes the place of `metrics`. */
+  /** The text for `GET /metrics` from an asynchronous source, such as `prom-client`. Takes the place of `metrics`. */
   readonly scrape?: () => Promise<string>
   /**
    * Checks for load balancers and service managers, by path. They answer with status 200, or 503 when `isOk` is false.
@@ -113,7 +113,7 @@ export class HttpPages {
     try {
       await pipeline(bytes, response)
     } catch (error) {
-      // The client detects the missing end.
+      // The client detects the failure, because the end of the response is missing.
       this.#failures.note(request, error)
       const url = `${pathOf(request)}?${query.toString()}`
       this.#log.warn('A download ended early', { url, reason: messageOf(error) })
@@ -121,7 +121,7 @@ export class HttpPages {
   }
 }
 
-/** Metrics and the details of health name every group. */
+/** Whether a client may see metrics and the details of health. They name every group, so its rights must cover all groups. */
 function mayObserve(grant: Grant | undefined): boolean {
   return grant === undefined || (grant.groups === undefined && grant.allows('metrics'))
 }

@@ -56,24 +56,27 @@ import { WebOrigins } from './web-origins.ts'
 export type { Download, Probe } from './http-pages.ts'
 export type { ManagementAccess } from './management-access.ts'
 
-/** An import of `node:http` reads all its exports, and so loads a whole client of WebSocket. */
+/** Loads `node:http` without an import, which would read all its exports and so load a whole WebSocket client. */
 const { createServer } = process.getBuiltinModule('node:http')
 
 const BODY_BYTES_MAX = 16_777_216
-/** A client can read a refusal only after it has sent its whole request, so this multiple of the limit is read and ignored. */
+/**
+ * How much of an oversized body is read and ignored, as a multiple of the limit. A client can read a refusal only after it has sent its
+ * whole request.
+ */
 const IGNORED_BODIES = 8
 const BODIES_BYTES_MAX = 268_435_456
 const CONNECTIONS_MAX = 1024
 const REQUEST_MS = 30_000
 const KEEP_ALIVE_MS = 60_000
-/** Characters. Longer answers are sent in parts and counted until the client has read them. */
+/** Maximum number of characters of an answer that is sent at once. Longer answers are sent in parts and counted until the client has read them. */
 const SHORT_ANSWER = 65_536
 const TICK_MS = 1000
 
 /** Options of the caller. */
 export interface HttpServerInit extends GateInit, HttpPagesInit {
   readonly host: string
-  /** 0 selects a free one. */
+  /** The port to listen on. 0 selects a free one. */
   readonly port: number
   /**
    * Web pages that may send requests, such as `https://console.example`, in addition to those of this machine. Others
@@ -86,7 +89,7 @@ export interface HttpServerInit extends GateInit, HttpPagesInit {
   readonly bodyBytesMax?: number
   /** Maximum size of all request bodies in transfer. @default 268_435_456 */
   readonly bodiesBytesMax?: number
-  /** When all are in use, the address with the most connections loses an idle one. @default 1024 */
+  /** Maximum number of connections. When it is reached, the address with the most connections loses an idle one. @default 1024 */
   readonly connectionsMax?: number
   /** Time limit for a client to send a request, ms. @default 30_000 */
   readonly requestMs?: number
@@ -98,9 +101,9 @@ export interface HttpServerInit extends GateInit, HttpPagesInit {
 export interface HttpServerComponents {
   readonly rpc: JsonRpc
   readonly logger: Logger
-  /** For rates and the expiry of tokens. @default the system's */
+  /** The clock for rates and for the expiry of tokens. @default the system's */
   readonly clock?: Clock
-  /** Shows whether the issuer of JWT answers. @default none */
+  /** Receives the metric that shows whether the issuer of JWT answers. @default none */
   readonly metrics?: Metrics
 }
 
@@ -186,7 +189,7 @@ export class HttpServer implements Startable {
     return this.#tls?.certificates
   }
 
-  /** Throws `RPC_LISTEN_FAILED` or `RPC_ACCESS_FILE`. */
+  /** Starts to listen. Throws `RPC_LISTEN_FAILED` or `RPC_ACCESS_FILE`. */
   async start(): Promise<void> {
     const { host, port, tls } = this.#init
     this.#tls = tls && new PortTls(tls, this.#log, this.#clock)
@@ -224,7 +227,7 @@ export class HttpServer implements Startable {
     })
   }
 
-  /** Counts a connection in the share of an address, instead of the one before. */
+  /** Counts a connection in the share of an address, and no longer in that of its previous address. */
   #seat(socket: Duplex, address: string | undefined): void {
     if (socket.destroyed) return
     if (!this.#places.has(socket)) {
@@ -407,7 +410,7 @@ class HttpCaller implements RpcCaller {
     this.#gate = gate
   }
 
-  /** Few requests need a permission. */
+  /** Why the caller may not change groups and peers. It is computed on demand, because few requests need that permission. */
   get managementRefusal(): string | undefined {
     return this.#gate.managementRefusal(this.#request)
   }

@@ -27,11 +27,11 @@ import { readJson } from './parse-json.ts'
 import { Turns } from './turns.ts'
 
 const BATCH_MAX = 1000
-/** Characters of all answers to one batch of a client with a rate. */
+/** Maximum number of characters in all answers to one batch, for a client with a rate. */
 const RATED_ANSWERS_MAX = 8_388_608
 const TOO_MANY_BYTES = 'Over QPS limit: large answers have used up the rate of this client'
 
-/** Limits, measurement and extensions of the dispatcher, whatever the transport. */
+/** Limits, metrics and own methods of the dispatcher, whatever the transport. */
 export interface JsonRpcOptions {
   /** Maximum number of requests per batch. Longer ones are invalid. @default 1000 */
   readonly batchMax?: number
@@ -43,20 +43,23 @@ export interface JsonRpcOptions {
   readonly methods?: OwnMethods | undefined
   /** Options of the methods of Ethereum, which callers with a `path` can use. */
   readonly ethereum?: EthereumOptions | undefined
-  /** For the node of this package; it can change in any release. Asks other nodes for the groups that are assigned to them. */
+  /** Asks other nodes for the groups that are assigned to them. Only for the node of this package; it can change in any release. */
   readonly forwarder?: Forwarder | undefined
 }
 
-/** For transactions that need no JSON parser. `undefined` when a program has replaced `handle` to see every request. */
+/** The parts of the dispatcher for transactions that need no JSON parser. `undefined` when a program has replaced `handle` to see every request. */
 export function dispatchPartsOf(rpc: JsonRpc): DispatchParts | undefined {
   return rpc.handle === JsonRpc.prototype.handle ? rpc.dispatchParts : undefined
 }
 
 /** Answers JSON-RPC requests of both dialects. All transports of a node share one instance. */
 export class JsonRpc {
-  /** For the transports of this package; it can change in any release. Event filters and topics share this budget with the filters of Ethereum. */
+  /**
+   * The memory budget that event filters and topics share with the filters of Ethereum. Only for the transports of this package; it can
+   * change in any release.
+   */
   readonly registrations?: Registrations
-  /** For the transports of this package; it can change in any release. */
+  /** The parts of the dispatcher for transactions that need no JSON parser. Only for the transports of this package; it can change in any release. */
   readonly dispatchParts?: DispatchParts
   readonly #services: RpcServices
   readonly #batchMax: number
@@ -143,7 +146,7 @@ export class JsonRpc {
     return answer
   }
 
-  /** For the node of this package; it can change in any release. Answers what the first node of the organisation forwards. */
+  /** Answers the requests that the first node of the organisation forwards. Only for the node of this package; it can change in any release. */
   async answerForwarded(forwarded: Forwarded): Promise<readonly string[] | undefined> {
     const { groupId, requests, client, mayUseDocuments } = forwarded
     const group = this.#groupOf(groupId)
@@ -179,7 +182,7 @@ export class JsonRpc {
     return delayMs > 0 ? sleep(delayMs) : undefined
   }
 
-  /** Transactions in a row are verified together. Every other request sees those before it. */
+  /** Answers a batch. Consecutive transactions are verified together, and every other request sees the transactions before it. */
   async #answerBatch(
     routes: readonly Route[],
     run: Run<Route>,
@@ -212,7 +215,7 @@ export class JsonRpc {
     return Promise.all(answers)
   }
 
-  /** Requests with the same target. The thread that builds their answers checks the rate again before each. */
+  /** Answers requests that have the same target. The thread that builds their answers checks the rate again before each. */
   async #answerTogether(
     routes: readonly Route[],
     run: Run<Route>,
@@ -232,7 +235,7 @@ export class JsonRpc {
     })
   }
 
-  /** When no other node has the group, this one answers if it still runs it. */
+  /** Forwards requests to a node that runs their group. When no other node has the group, this node answers if it still runs it. */
   async #forward(routes: readonly Route[], caller: RpcCaller): Promise<readonly string[]> {
     const groupId = routes[0]?.groupId ?? 0
     const { client, mayUseDocuments } = caller
@@ -253,7 +256,7 @@ export class JsonRpc {
     }
   }
 
-  /** Without its group, a method gives the error itself. */
+  /** Has requests answered by the thread of their group, or else by this thread. If the group is missing, the method gives the error itself. */
   #ask(routes: readonly Route[], run: Run<Route>, terms: AnswerTerms): Promise<readonly string[]> {
     const [first] = routes
     const group = first?.target === 'group' ? this.#groupOf(first.groupId) : undefined
@@ -298,7 +301,7 @@ export class JsonRpc {
       : this.#ethereum.run(request, groupId!, call)
   }
 
-  /** Names each member, because a spread costs as much as the rest of a small request. */
+  /** Builds the context of a caller's requests. It names each member, because a spread costs as much as the rest of a small request. */
   #callOf(caller: RpcCaller): Call & Record<keyof RpcServices, unknown> {
     const { node, suite, rules, signatures, management, peerLimits } = this.#services
     const { isManagementOff = false } = this.#services
@@ -319,7 +322,7 @@ export class JsonRpc {
   }
 }
 
-/** The intake takes its own turns, and a refusal needs none. */
+/** Whether a request runs without waiting for a turn. The intake takes its own turns, and a refusal needs none. */
 function isImmediate({ target }: Route): boolean {
   return target === 'intake' || target === 'refused'
 }

@@ -23,7 +23,10 @@ export function queryOf(request: Request): URLSearchParams {
   return new URLSearchParams(request.url?.slice(pathOf(request).length))
 }
 
-/** `Authorization` may be taken by the login of a proxy, and wallets and WebSockets of browsers have only a URL. */
+/**
+ * The token of a request, from `X-Access-Token`, `Authorization` or the URL. `Authorization` may be taken by the login of a proxy, and
+ * wallets and WebSockets of browsers have only a URL.
+ */
 export function tokenOf(request: Request): string | undefined {
   const { authorization = '', 'x-access-token': own } = request.headers
   if (typeof own === 'string') return own

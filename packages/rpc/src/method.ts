@@ -27,9 +27,9 @@ export interface RpcServices {
   readonly rules?: VersionRules | undefined
   /** Verifies signatures of batches on other cores. Without it they are verified one by one. */
   readonly signatures?: SignatureBatches | undefined
-  /** Without it, groups and peers cannot be changed. */
+  /** Changes groups and peers at run time. Without it, they cannot be changed. */
   readonly management?: NodeManagement | undefined
-  /** Changes are disabled (`rpc.disable_dynamic_group`). */
+  /** Whether changes of groups and peers are disabled (`rpc.disable_dynamic_group`). */
   readonly isManagementOff?: boolean
   /** `p2p.peers_param_limit` and `p2p.max_nodes_limit`. @default 10 and 100 */
   readonly peerLimits?: PeerLimits | undefined
@@ -44,8 +44,8 @@ export interface PeerLimits {
 /** Properties of a request's sender. */
 export interface RpcCaller {
   /**
-   * `later`: a transaction is always answered with its hash, and a refusal follows as a receipt (channel protocol
-   * version 3). `now`: the answer contains the result of the pool.
+   * When the caller learns that a transaction is refused. `later`: a transaction is always answered with its hash, and a refusal follows as
+   * a receipt (channel protocol version 3). `now`: the answer contains the result of the pool.
    */
   readonly refusals: 'now' | 'later'
   /** Receives the receipt of a submitted transaction. Absent for HTTP clients. */
@@ -60,9 +60,9 @@ export interface RpcCaller {
   readonly mayUseDocuments?: boolean | undefined
   /** Checks rate limits and permissions. Throws {@link RpcError}. Called before the method is looked up. */
   readonly admit?: ((method: string, groupId: number | undefined) => void) | undefined
-  /** Its requests per second. No answer is built while earlier ones have used them up. @default no limit */
+  /** The requests per second that the caller may send. No answer is built while earlier answers have used up this rate. @default no limit */
   readonly rate?: number | undefined
-  /** Only for a client with a rate. Counts an answer, or returns `false` when a refusal must take its place. */
+  /** Charges an answer to the caller's rate, or returns `false` when a refusal must take its place. Only for a client with a rate. */
   readonly chargeAnswer?: ((bytes: number, mayRefuse: boolean) => boolean) | undefined
   /** Path of the URL of the request, which selects the group for Ethereum's methods. Without it they are not served. */
   readonly path?: string | undefined
@@ -82,7 +82,7 @@ export interface PushTarget extends Pick<Timers, 'after'> {
   readonly isPaused: boolean
   push(text: string, groupId: number): void
   close(reason: string): void
-  /** Calls the listener once: at once for a closed connection. */
+  /** Calls the listener once when the connection closes, or at once if it is already closed. */
   onClose(listener: () => void): void
 }
 
@@ -154,7 +154,7 @@ export type ParamLetter = keyof ParamTypes
 export const LETTERS = { integer: 'i', string: 's', boolean: 'b', object: 'o', array: 'a' } as const
 
 export interface Method {
-  /** Empty: parameters are not checked. */
+  /** The types of the parameters. With an empty list, parameters are not checked. */
   readonly params: readonly ParamLetter[]
   readonly run: (call: Call, params: readonly JsonValue[]) => JsonValue | Promise<JsonValue>
 }

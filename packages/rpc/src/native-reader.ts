@@ -67,7 +67,10 @@ export function nativeReaders(
   }
 }
 
-/** A method that forgets `await` fails with a message. Otherwise it would answer `{}`, and a failed read would end the node. */
+/**
+ * Guards the promise of a read, so that a method that forgets `await` fails with a message. Unguarded, the method would answer `{}`, and a
+ * failed read would end the node.
+ */
 function guarded(reading: Promise<unknown>): Promise<unknown> {
   reading.catch(() => {})
   return Object.assign(reading, {

@@ -82,7 +82,7 @@ export function methodOf(own: NodeMethod | GroupMethod): RoutedMethod {
   }
 }
 
-/** Fails here for a result that is no JSON, and not when the whole answer is written. */
+/** Runs an own method and converts its result to JSON. A result that is no JSON fails here, and not when the whole answer is written. */
 async function resultOf(run: () => unknown): Promise<JsonValue> {
   try {
     return jsonOf(await run())
@@ -96,7 +96,10 @@ function jsonOf(value: unknown): JsonValue {
   return json
 }
 
-/** Reads the member again, because `toJSON` has already turned a `Buffer` into an object. */
+/**
+ * Writes a `bigint` and bytes as text for `JSON.stringify`. It reads the member again, because `toJSON` has already turned a `Buffer` into
+ * an object.
+ */
 function asJson(this: Readonly<Record<string, unknown>>, key: string, value: unknown): unknown {
   if (typeof value === 'bigint') return value.toString()
   const original = this[key]
@@ -121,7 +124,7 @@ function withOwnCode(error: unknown): unknown {
   )
 }
 
-/** Data that are no JSON must not hide the code and the message of their error. */
+/** The `data` of an error as JSON, or `null`. Data that are no JSON must not hide the code and the message of their error. */
 function dataOf(data: unknown): JsonValue {
   try {
     return jsonOf(data)

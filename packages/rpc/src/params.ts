@@ -28,12 +28,12 @@ export function parseBlockNumber(text: string): number {
   return Number(number)
 }
 
-/** An index or a count. Too large ones are out of range anyway. */
+/** Parses an index or a count. Values that are too large are out of range anyway. */
 export function parseIndex(text: string): number {
   return Number(parseQuantity(text))
 }
 
-/** A hash. Invalid text becomes the zero hash, which does not exist. */
+/** Parses a hash. Invalid text becomes the zero hash, which no block or transaction has. */
 export function parseHash(text: string): HashText {
   if (/^\d+$/.test(text) && text.length <= NUMBER_TEXT_MAX) {
     return BigInt(text).toString(16).padStart(HASH_DIGITS, '0').slice(-HASH_DIGITS)
@@ -45,7 +45,7 @@ export function parseHash(text: string): HashText {
   return digits.slice(-HASH_DIGITS).toLowerCase()
 }
 
-/** 40 digits with or without `0x`. */
+/** Parses an address: 40 hexadecimal digits with or without `0x`. */
 export function parseAddress(text: string): Address {
   const digits = text.startsWith('0x') ? text.slice(2) : text
   if (!isHex(digits, ADDRESS_BYTES)) {
@@ -54,7 +54,7 @@ export function parseAddress(text: string): Address {
   return digits.toLowerCase()
 }
 
-/** Hexadecimal digits with or without `0x`. An odd number of digits gets a leading zero. */
+/** Parses bytes: hexadecimal digits with or without `0x`. An odd number of digits gets a leading zero. */
 export function parseBytes(text: string): Uint8Array {
   const isOdd = text.length % 2 !== 0
   try {

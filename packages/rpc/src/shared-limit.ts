@@ -1,4 +1,4 @@
-/** A request may always collect this much, so that large ones of other clients cannot make it fail. */
+/** The size that a request may always collect, so that large requests of other clients cannot make it fail. */
 const SMALL_BYTES = 1_048_576
 
 /** Adds to what a request has collected. `false` when it must collect no more. */
@@ -7,7 +7,7 @@ export type Collect = (bytes: number) => boolean
 /** Limits what unfinished requests have collected together. The oldest large request has only its own limits. */
 export class SharedLimit {
   readonly #bytesMax: number
-  /** In the order in which they became large. */
+  /** The large requests in progress, in the order in which they became large. */
   readonly #large = new Set<Collect>()
   #bytes = 0
 

@@ -6,10 +6,13 @@ import type { GroupService } from '@bcos-ts/protocol/ports'
 const TURN_MS = 5
 /** Work on an old block that takes longer than this is followed by a rest. */
 const LONG_MS = 2
-/** The rest is so many times as long as the work, whose answer is still to be encoded, sent and collected as garbage. */
+/**
+ * The length of the rest after long work on a block, as a multiple of that work. The answer is still to be encoded, sent and collected as
+ * garbage.
+ */
 const REST_FACTOR = 6
 const REST_MS_MAX = 200
-/** Clients that follow the chain read the latest blocks, and must keep up with it. */
+/** Number of latest blocks that are read without a rest. Clients that follow the chain read them, and must keep up with it. */
 const FOLLOWED_BLOCKS = 16
 
 /** Runs requests one after the other, with pauses for other work. */

@@ -7,7 +7,7 @@ export class WebOrigins {
     this.#allowed = new Set(allowed.map((one) => parseOrigin(one) ?? one))
   }
 
-  /** Programs send no origin and are accepted. */
+  /** Whether requests of this origin are accepted. Programs send no origin and are accepted. */
   isAllowed(origin: string | undefined): boolean {
     if (origin === undefined || this.#allowed.has('*')) return true
     return this.#allowed.has(origin.toLowerCase()) || isOfThisMachine(origin)
@@ -17,7 +17,7 @@ export class WebOrigins {
 /** An origin as browsers send it; `undefined` for a text with a path, a pattern or a login. */
 export function parseOrigin(text: string): string | undefined {
   if (!/^[a-z][a-z\d+.-]*:\/\/[^\s/?#@*,]+\/?$/i.test(text) || !URL.canParse(text)) return undefined
-  // `URL.origin` is "null" for extensions.
+  // `URL.origin` is "null" for browser extensions.
   const { protocol, host } = new URL(text)
   return `${protocol}//${host.toLowerCase()}`
 }

@@ -41,12 +41,12 @@ import type { HttpServer, HttpUpgrade } from './http.ts'
 import { pathOf } from './management-access.ts'
 import { WebOrigins } from './web-origins.ts'
 
-/** The same limit as for a body over HTTP. */
+/** Maximum size of a WebSocket message: the same limit as for a body over HTTP. */
 const MESSAGE_BYTES_MAX = 16_777_216
 const MESSAGES_BYTES_MAX = 268_435_456
 /** Time limit for a client to close its side. */
 const CLOSE_MS = 5000
-/** Proxies close a connection after 30 or 60 quiet seconds. A ping also finds a client that has vanished. */
+/** Interval of pings. Proxies close a connection after 30 or 60 quiet seconds, and a ping also finds a client that has vanished. */
 const PING_MS = 20_000
 const TOKEN_CHECK_MS = 1000
 /** Header and mask of a ping or pong. */
@@ -68,11 +68,11 @@ export interface WebSocketListenerInit {
   readonly messageBytesMax?: number
   /** Maximum size of unfinished messages of all clients. @default 268_435_456 */
   readonly messagesBytesMax?: number
-  /** When all places are in use, the address with the most connections loses an idle one. @default 1024 in total */
+  /** Limits on the number of connections. When they are reached, the address with the most connections loses an idle one. @default 1024 in total */
   readonly limits?: Partial<AcceptLimits>
 }
 
-/** A program that imports the node and starts none does not load the library. */
+/** Creates the WebSocket server. The library `ws` is imported here, so that a program that imports the node and starts none does not load it. */
 async function createServer(maxPayload: number): Promise<WebSocketServer> {
   const ws = await import('ws')
   return new ws.WebSocketServer({
@@ -179,7 +179,7 @@ class WebSocketConnection implements ClientConnection {
   readonly visitor: Visitor
   readonly #client: WebSocket
   readonly #held: ClientBytes
-  /** Only a client with a rate has it. */
+  /** Slows the input down to the client's rate. Absent for a client without a rate. */
   readonly #input: PacedInput | undefined
   #handler: ClientHandler | undefined
   #reason = 'closed by the client'
@@ -239,7 +239,7 @@ class WebSocketConnection implements ClientConnection {
     })
   }
 
-  /** Pongs of many quiet days must not add up to an unfinished message. */
+  /** Counts a ping or a pong, and releases its bytes. Otherwise the pongs of many quiet days would add up to an unfinished message. */
   #onControl({ length }: Uint8Array): void {
     const count = Math.min(this.#waitingBytes, length + CONTROL_BYTES)
     this.#waitingBytes -= count
@@ -256,7 +256,7 @@ class WebSocketConnection implements ClientConnection {
     if (reason !== undefined) this.refuse(reason)
   }
 
-  /** The session ends at once, whether or not the client closes its side. */
+  /** Closes the WebSocket with a reason. The session ends at once, whether or not the client closes its side. */
   refuse(reason: string): void {
     if (this.#isClosing) return
     this.#client.close(POLICY_VIOLATION, reason)

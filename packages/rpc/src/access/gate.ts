@@ -31,7 +31,7 @@ export interface AccessRules {
 
 /** How a server tells its clients apart. */
 export interface GateInit {
-  /** With the folder of the node, which has its tokens. @default every client may call every method */
+  /** The rules of access, and the folder of the node, which contains its tokens. @default every client may call every method */
   readonly access?: (AccessRules & { readonly folder: string }) | undefined
   /** The folder of the node, whose tokens are enforced also without `access`. */
   readonly tokenFolder?: string | undefined
@@ -45,15 +45,15 @@ export interface GateInit {
 
 /** A client that is let in. */
 export interface Visitor {
-  /** The name of its token, or its address. */
+  /** The name of the client: that of its token, or else its address. */
   readonly client: string
-  /** Absent for a client without limits. */
+  /** The rights and the rate of the client. Absent for a client without limits. */
   readonly grant?: Grant | undefined
-  /** Whether it has shown a valid token. Only then can it use documents, as far as its grant allows. */
+  /** Whether the client has shown a valid token. Only such a client can use documents, as far as its grant allows. */
   readonly hasToken?: boolean
 }
 
-/** Signatures that are checked for one address, per second. */
+/** Maximum number of JWT signatures that are checked per second for one address. */
 const JWT_CHECKS = 50
 const WARNING_MS = 60_000
 const UNKNOWN = 'the token is unknown or revoked'
@@ -84,7 +84,7 @@ export class Gate {
     this.#checks = new Rates(clock)
   }
 
-  /** Throws `RPC_ACCESS_FILE`. */
+  /** Loads the keys of the JWT issuer, if there is one. Throws `RPC_ACCESS_FILE`. */
   async start(): Promise<void> {
     await this.#issuer?.start()
   }
@@ -98,7 +98,10 @@ export class Gate {
     this.#issuer?.keys.stop()
   }
 
-  /** A wrong token is refused, and never taken for none. A health check needs no token. Never rejects. */
+  /**
+   * Identifies the sender of a request by its token. A wrong token is refused, and never treated as a missing one. A health check needs no
+   * token. Never rejects.
+   */
   async identify(
     request: IncomingMessage,
     address: string,
@@ -138,11 +141,14 @@ export class Gate {
       : ': send what is in local.token, in the folder of the node, as "Authorization: Bearer …"'
   }
 
-  /** Without rules of access, a client needs no token. One of this node still has only its rights, and can end. */
+  /**
+   * Identifies a client on a port without rules of access, where no token is needed. A token of this node still has only its own rights,
+   * and can become invalid.
+   */
   #ofOpenPort(client: string, token: string | undefined): Visitor | Refusal {
     if (token === undefined) return { client }
     if (isSame(token, this.#init.localToken)) return { client, hasToken: true }
-    // Another token is that for management, or is meant for a proxy.
+    // A token of another form is the management token, or is meant for a proxy.
     if (!token.startsWith(TOKEN_START)) return { client }
     const holder = this.#ofToken(token)
     return holder instanceof Refusal ? holder : this.#visitorOf(holder)

@@ -3,16 +3,16 @@ import type { Rates } from './rates.ts'
 import { overRate } from './refusal.ts'
 import { includesMethod, type Rights, setOf } from './rights.ts'
 
-/** A rate of one request allows this many bytes, because parsing is work too. */
+/** Bytes that a client may send for each request of its rate. Bytes are limited because parsing is work too. */
 const BYTES_OF_A_REQUEST = 16_384
-/** What a shorter message counts as. This limits also those that are no requests. */
+/** Minimum size that a message is charged for. The rate therefore also limits messages that are no requests. */
 const MESSAGE_BYTES_MIN = 1024
-/** So much of an answer counts as a further request. */
+/** Bytes of an answer that count as one further request against the rate of a client. */
 const BYTES_OF_AN_ANSWER = 131_072
 const MESSAGES_OF_A_REQUEST = BYTES_OF_A_REQUEST / MESSAGE_BYTES_MIN
-/** Messages beyond the rate of a client that its WebSockets are read for, per second. */
+/** Maximum number of messages per second that are still read from the WebSockets of a client that is over its rate. */
 const EXCESS_RATE = 1000
-/** Pushes leave this many seconds of the rate to requests, once they have had their half. */
+/** The part of a client's budget, in seconds of its rate, that pushes leave to requests once they have used their half of the rate. */
 const RESERVE_SECONDS = 2
 
 /** How many requests an answer or a push of this size counts as. */
@@ -20,11 +20,11 @@ export function requestsIn(bytes: number): number {
   return bytes / BYTES_OF_AN_ANSWER
 }
 
-/** Who has shown a token, or nobody. */
+/** The holder of a token, or an anonymous client, with its rights. */
 export interface Holder extends Rights {
-  /** Clients of the same name share a rate, and take turns as one. */
+  /** The name of the client. Clients of the same name share a rate, and take turns as one. */
   readonly client: string
-  /** A method must be in this list too. */
+  /** An upper bound for `methods`: a method is allowed only if this list includes it too. */
   readonly methodsMax?: readonly string[]
   /** Why the token is no longer valid. Absent for anonymous clients. */
   readonly ended?: () => string | undefined
@@ -36,11 +36,11 @@ export type GrantRates = Readonly<Record<'requests' | 'bytes', Rates>>
 export class Grant {
   readonly groups: ReadonlySet<number> | undefined
   readonly rate: number | undefined
-  /** It never refuses, because the answer has been built. */
+  /** Charges the size of an answer to the client's rate. Never refuses, because the answer has already been built. */
   readonly chargeAnswer: ((bytes: number) => boolean) | undefined
   readonly #holder: Holder
   readonly #rates: GrantRates
-  /** A batch usually repeats one method. */
+  /** The method that was allowed last. It is cached because a batch usually repeats one method. */
   #lastAllowed: string | undefined
 
   constructor(holder: Holder, rates: GrantRates) {
@@ -57,7 +57,7 @@ export class Grant {
     }
   }
 
-  /** Whether it includes a method, `amop` or `metrics`. */
+  /** Whether the client's rights include a method, `amop` or `metrics`. */
   allows(method: string, groupId?: number): boolean {
     if (groupId !== undefined && this.groups?.has(groupId) === false) return false
     if (method === this.#lastAllowed) return true
@@ -124,7 +124,7 @@ export class Grant {
     requests.charge(client, rate, requestsIn(bytes))
   }
 
-  /** Why its token is no longer valid; `undefined` while it is. */
+  /** Why the client's token is no longer valid; `undefined` while it is valid. */
   ended(): string | undefined {
     return this.#holder.ended?.()
   }

@@ -18,12 +18,12 @@ export interface IssuerParts {
 }
 
 const REFRESH_MS = 300_000
-/** How long the last keys of an address stay valid while the issuer is away. */
+/** How long the keys last loaded from a URL stay valid while the issuer cannot be reached. */
 const KEPT_MS = 86_400_000
-/** The pause after a failed attempt, and after one that a client has caused. */
+/** The pause before the keys are loaded again, after a failed attempt and after an attempt that a client has caused. */
 const PAUSE_MS = 5000
 
-/** The keys of an issuer. Those of an address are refreshed in the background, and outlast an outage. */
+/** The public keys of a JWT issuer. Keys from a URL are refreshed in the background, and outlast an outage. */
 export class IssuerKeys {
   readonly #source: KeySource
   readonly #parts: IssuerParts
@@ -51,7 +51,7 @@ export class IssuerKeys {
     return this.#failure !== undefined
   }
 
-  /** Throws `RPC_ACCESS_FILE` for a file. An issuer that is away does not stop the start. */
+  /** Loads the keys from a file, or throws `RPC_ACCESS_FILE`. An issuer at a URL that cannot be reached does not stop the start. */
   async start(): Promise<void> {
     if (!this.#isFile) return
     await this.#load()
@@ -62,13 +62,13 @@ export class IssuerKeys {
     this.#stop.abort()
   }
 
-  /** Begins an attempt if one is due. */
+  /** Begins to load the keys again if that is due. */
   refresh(): void {
     const isDue = this.isFailing || this.#ageOf(this.#loadedAtMs) >= REFRESH_MS
     if (isDue && this.#ageOf(this.#pausedAtMs) >= PAUSE_MS) void this.#load()
   }
 
-  /** Never waits for the issuer. A file is read each time, so that removing it revokes its keys. */
+  /** The keys that are valid at present. Never waits for the issuer. A file is read each time, so that removing it revokes its keys. */
   async current(): Promise<readonly JWK[]> {
     if (this.#isFile) await this.#load()
     else this.refresh()
@@ -85,7 +85,7 @@ export class IssuerKeys {
     return this.isFailing ? undefined : this.#keys
   }
 
-  /** The clock of the system can be set back. */
+  /** The time since `atMs`, as an absolute value because the clock of the system can be set back. */
   #ageOf(atMs: number): number {
     return Math.abs(this.#parts.clock.nowMs() - atMs)
   }

@@ -6,17 +6,17 @@ import { rolesInClaim } from '@bcos-ts/common/internal'
 import { Refusal } from './refusal.ts'
 import { includesMethod, parseGroups, parseMethods, type Rights } from './rights.ts'
 
-/** The most that a JWT allows, and where it names its part of that. */
+/** The widest rights that a JWT can have, and the claim in which it names its own part of them. */
 export interface JwtRights extends Rights {
-  /** A claim such as `roles`, or a path such as `realm_access.roles`. @default every JWT has all of `methods` */
+  /** The claim that lists the methods of a JWT, such as `roles`, or a path such as `realm_access.roles`. @default every JWT has all of `methods` */
   readonly methodsClaim?: string | undefined
-  /** Only values of that claim with this beginning count, without it. @default none */
+  /** A prefix for the values of `methodsClaim`. Only values that have it count, and it is removed from them. @default none */
   readonly methodsPrefix?: string | undefined
 }
 
 type Claims = Readonly<Record<string, unknown>>
 
-/** The caller must also apply `most.methods`. */
+/** The rights that the claims of a JWT name, or a refusal. The caller must also limit the methods to `most.methods`. */
 export function rightsOfClaims(claims: Claims, most: JwtRights): Rights | Refusal {
   const { bcos_methods: named, bcos_groups: ids = 'all' } = claims
   const own = named === undefined ? undefined : parseMethods(textOfClaim(named))
@@ -35,15 +35,15 @@ export function rightsOfClaims(claims: Claims, most: JwtRights): Rights | Refusa
   return { methods: own === undefined ? roles : common(roles, own), groups, rate }
 }
 
-/** Issuers write lists as arrays or as text. */
+/** A claim as a comma-separated list. Issuers write lists as arrays or as text. */
 const textOfClaim = (claim: unknown): string => [claim].flat().join(',')
 
-/** Such a claim also has roles for other services, and `read only` in a list is one of them. */
+/** The methods that one role in a claim names, if any. The claim also has roles for other services, and `read only` in a list is such a role. */
 function methodsOfRole(name: string): readonly string[] {
   return /^[\w.-]+\*?$/.test(name) ? (parseMethods(name) ?? []) : []
 }
 
-/** The entries of each list that the other one allows in full. */
+/** The intersection of two lists of methods: the entries of each list that the other list allows in full. */
 function common(first: readonly string[], second: readonly string[]): readonly string[] {
   return [
     ...first.filter((one) => covers(second, one)),

@@ -11,7 +11,7 @@ export interface JwtSettings extends JwtRights, KeySource {
   readonly audience: string
 }
 
-/** How long a signature is not checked again. */
+/** How long the result of a check is cached, so that the signature of a token is not checked again. */
 const CHECKED_MS = 60_000
 const CHECKED_MAX = 2000
 /** The issuer's clock may be ahead by this much. */
@@ -32,7 +32,7 @@ export class JwtIssuer {
     this.#parts = parts
   }
 
-  /** Throws `RPC_ACCESS_FILE`. */
+  /** Loads the keys of the issuer. Throws `RPC_ACCESS_FILE`. */
   async start(): Promise<void> {
     await this.keys.start()
     if (this.#settings.methodsClaim !== undefined) return
@@ -48,7 +48,7 @@ export class JwtIssuer {
     return Math.abs(this.#parts.clock.nowMs() - known.atMs) < CHECKED_MS ? known.holder : undefined
   }
 
-  /** Waits for the issuer only when none of the known keys has signed the token. */
+  /** Verifies a JWT and returns its holder, or a refusal. Waits for the issuer only when none of the known keys has signed the token. */
   async check(token: string): Promise<Holder | Refusal> {
     const found =
       (await this.#verify(token, await this.keys.current())) ??

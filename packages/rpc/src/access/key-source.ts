@@ -16,15 +16,15 @@ import { AccessFileError } from '../errors.ts'
 /** Where the keys of an issuer are. */
 export interface KeySource {
   readonly issuer: string
-  /** URL or file of its public keys. */
+  /** URL or file of the issuer's public keys. */
   readonly keys: string
-  /** File with the root certificates for that URL. @default those of Node.js */
+  /** File with the root certificates for the URL in `keys`. @default those of Node.js */
   readonly keysCa?: string | undefined
 }
 
 const DEADLINE_MS = 10_000
 const ANSWER_BYTES_MAX = 1_048_576
-/** Redirects and discovery together. */
+/** Maximum number of HTTP requests to load the keys, for redirects and discovery together. */
 const REQUESTS_MAX = 5
 const RSA_BITS_MIN = 2048
 const PEM_BLOCK = /-----BEGIN ((?:RSA )?PUBLIC KEY|CERTIFICATE)-----[^-]+-----END \1-----/g
@@ -38,7 +38,7 @@ export function isSafeKeyUrl(url: string): boolean {
   return safe.test(url) && URL.canParse(url)
 }
 
-/** The keys that can check a signature. Throws `RPC_ACCESS_FILE`, also after the deadline and the signal. */
+/** Reads the issuer's keys that can check a signature. Throws `RPC_ACCESS_FILE`, also when the deadline passes or the signal aborts. */
 export async function readIssuerKeys(
   source: KeySource,
   timers: Timers,
@@ -89,7 +89,7 @@ function parse(text: string): Readonly<Record<string, unknown>> {
   }
 }
 
-/** Issuers also list keys for encryption, and kinds that this release of Node.js does not know. */
+/** Whether a key can check signatures. Issuers also list keys for encryption, and kinds that this release of Node.js does not know. */
 function canVerify(key: Readonly<Record<string, unknown>>): boolean {
   if ('d' in key || (key['use'] ?? 'sig') !== 'sig') return false
   try {
@@ -123,7 +123,7 @@ async function download(
   throw new Error('it redirects too often')
 }
 
-/** A redirect has the form of a document of discovery. */
+/** Reads the content of an HTTP answer. A redirect is returned as a discovery document that names the new location. */
 async function contentOf(answer: IncomingMessage): Promise<Readonly<Record<string, unknown>>> {
   const { statusCode: status = 0, headers } = answer
   if (status !== 200) {

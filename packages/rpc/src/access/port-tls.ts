@@ -5,7 +5,7 @@ import { isLoopback } from '@bcos-ts/secure-link/internal'
 import { checkTlsPair, flawOfSuccessor, type TlsPair } from './tls-chain.ts'
 
 const HANDSHAKE_RECORD = 22
-/** A trial handshake is too costly to repeat at each look at the files. */
+/** How long a refused pair of key and certificate is not checked again. A trial handshake is too costly to repeat whenever the files are read. */
 const RETRY_MS = 10_000
 const ADVICE = 'This port needs TLS: use https:// or wss://'
 const ONLY_TLS = `HTTP/1.1 400 Bad Request\r\nConnection: close\r\nContent-Length: ${ADVICE.length}\r\n\r\n${ADVICE}`
@@ -25,7 +25,10 @@ export class PortTls {
   #refused: { readonly pair: TlsPair; readonly untilMs: number } | undefined
   #isRenewing = false
 
-  /** Throws `RPC_ACCESS_FILE`, and what `read` throws. A certificate that clients refuse is only logged. */
+  /**
+   * Reads and checks the key and the certificate. Throws `RPC_ACCESS_FILE`, and what `read` throws. A certificate that clients refuse is
+   * only logged.
+   */
   constructor(read: () => TlsPair, log: Logger, clock: Clock) {
     this.#read = read
     this.#log = log
@@ -72,7 +75,7 @@ export class PortTls {
     })
   }
 
-  /** Uses a changed pair for new connections. A working one stays until clients can use the new one. It never rejects. */
+  /** Uses a changed pair of key and certificate for new connections. A working pair stays until clients can use the new one. Never rejects. */
   async renew(): Promise<void> {
     if (this.#isRenewing) return
     this.#isRenewing = true

@@ -1,6 +1,6 @@
 import { type Clock, LruMap } from '@bcos-ts/common/internal'
 
-/** A page asks for many things at once when it opens. */
+/** The size of a burst, in seconds of a client's rate. A web page asks for many things at once when it opens. */
 const BURST_SECONDS = 5
 const CLIENTS_MAX = 50_000
 
@@ -13,7 +13,7 @@ export class Rates {
     this.#clock = clock
   }
 
-  /** A client with anything left may take any amount, and then waits until it has earned that. */
+  /** Takes an amount from a client's budget. A client with anything left may take any amount, and then waits until it has earned that back. */
   take(client: string, perSecond: number, amount = 1): boolean {
     const stock = this.#stockOf(client, perSecond)
     if (stock.left < 1) return false
@@ -21,12 +21,12 @@ export class Rates {
     return true
   }
 
-  /** Takes an amount from a client in debt too. */
+  /** Takes an amount from a client's budget, even if the client is in debt. */
   charge(client: string, perSecond: number, amount: number): void {
     this.#stockOf(client, perSecond).left -= amount
   }
 
-  /** It is negative for a client in debt. */
+  /** What is left of a client's budget. Negative for a client in debt. */
   left(client: string, perSecond: number): number {
     return this.#stockOf(client, perSecond).left
   }

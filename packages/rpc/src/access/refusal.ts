@@ -26,7 +26,7 @@ export class Refusal {
 export const TOO_MUCH = 'Over QPS limit: this client sends more than its rate allows'
 export const EXPIRED = 'the token has expired'
 
-/** The SDK reads the time from these words. */
+/** The end of a refusal that says how long to wait. The SDK reads the time from these words. */
 const whenAgain = (waitMs: number): string => `; try again in ${waitMs} ms`
 
 /** Refuses a message that has not been parsed. */

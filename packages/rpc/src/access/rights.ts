@@ -5,7 +5,7 @@ import { methods as builtIn } from '../methods/index.ts'
 
 /** What a client may do. */
 export interface Rights {
-  /** Names of sets such as `read`, of methods, or their beginnings such as `eth_*`. */
+  /** The allowed methods: names of sets such as `read`, names of methods, or prefixes such as `eth_*`. */
   readonly methods: readonly string[]
   /** @default all */
   readonly groups?: readonly number[] | undefined
@@ -21,8 +21,8 @@ export const METHODS_FORM: string = `sets (${SETS.join(', ')}) or methods (getCo
 export const GROUPS_FORM: string = `numbers from 1 to ${GROUP_ID_MAX}, separated by commas, or all`
 
 /**
- * Names in the namespaces of Ethereum that are not built in have no declaration. A program may have added such a method,
- * and a client with the right to read is told that an unknown one does not exist.
+ * The set of methods for each namespace of Ethereum, for names that are not built in and so have no declaration. A program may have added
+ * such a method, and a client with the right to read is told that an unknown one does not exist.
  */
 const ETHEREUM_NAMESPACES: readonly (readonly [RegExp, Access])[] = [
   [/^eth_send/, 'send'],
@@ -35,14 +35,17 @@ const REPEATABLE: ReadonlySet<Access | undefined> = new Set(['read', 'trace', 'n
 const declarationOf = (method: string): Declaration | undefined =>
   builtIn.get(method) ?? ethereumDeclarations.get(method)
 
-/** The set of a method. Other methods that a program has added are in none, and no list can name `management`. */
+/**
+ * The set, such as `read`, that a method belongs to. Methods that a program has added outside Ethereum's namespaces are in no set, and no
+ * list of rights can name `management`.
+ */
 export function setOf(method: string): Access | undefined {
   return (
     declarationOf(method)?.access ?? ETHEREUM_NAMESPACES.find(([names]) => names.test(method))?.[1]
   )
 }
 
-/** Whether a client loses nothing when it must ask again. */
+/** Whether a method can be repeated: a client loses nothing when it must ask again. */
 export function isRepeatable(method: string): boolean {
   return REPEATABLE.has(setOf(method)) && declarationOf(method)?.keepsState !== true
 }
@@ -64,7 +67,7 @@ export function includesMethod(list: readonly string[], method: string): boolean
 
 const wordsOf = (text: string): string[] => text.split(/[\s,，]+/).filter((word) => word !== '')
 
-/** `undefined` for a text of another form. */
+/** Parses a comma-separated list of sets and methods. `undefined` for a text of another form. */
 export function parseMethods(text: string): readonly string[] | undefined {
   const words = wordsOf(text).map((word) => SETS.find((set) => set === word.toLowerCase()) ?? word)
   const isList = words.length > 0 && words.every((word) => /^[\w.-]+\*?$/.test(word))
@@ -72,7 +75,7 @@ export function parseMethods(text: string): readonly string[] | undefined {
   return words.filter((word) => word !== 'none')
 }
 
-/** `undefined` for a text of another form. */
+/** Parses a comma-separated list of group ids, or `all`. `undefined` for a text of another form. */
 export function parseGroups(text: string): Pick<Rights, 'groups'> | undefined {
   if (text.toLowerCase() === 'all') return {}
   const groups = wordsOf(text).map((word) => (/^\d+$/.test(word) ? Number(word) : 0))

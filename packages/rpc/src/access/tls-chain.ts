@@ -20,15 +20,15 @@ export interface TlsChain {
   readonly pair: TlsPair
   /** The certificates of the file on the way from the leaf to a root. */
   readonly path: readonly X509Certificate[]
-  /** The last certificate on that way. */
+  /** The last certificate on the way from the leaf to a root. */
   readonly top: X509Certificate
   /** The root of the public authority that has issued `top`, if one has. */
   readonly publicRoot: X509Certificate | undefined
   /** Whether the leaf comes without its issuer, so that clients must trust that one directly. */
   readonly lacksIssuer: boolean
-  /** When the first certificate on that way expires. */
+  /** The earliest time at which a certificate of `path` expires. */
   readonly endMs: number
-  /** Why clients refuse it at this time, whichever root they trust. */
+  /** Why clients refuse the chain at this time, whichever root they trust. */
   readonly flaw: string | undefined
 }
 
@@ -42,14 +42,17 @@ const CONVERT = 'convert a .pfx or .p12 file with openssl pkcs12 -in FILE -nodes
 
 let publicRoots: readonly X509Certificate[] | undefined
 
-/** Throws `RPC_ACCESS_FILE` for a pair with which no handshake is possible, before it returns a promise. */
+/**
+ * Checks a key and its certificates as a client would. If no handshake is possible with them, throws `RPC_ACCESS_FILE` before it returns a
+ * promise.
+ */
 export function checkTlsPair(pair: TlsPair, nowMs: number): Promise<TlsChain> {
   const chain = chainOf(pair, nowMs)
   if (chain.flaw !== undefined) return Promise.resolve(chain)
   return flawOfHandshake(pair, chain.publicRoot ?? chain.top).then((flaw) => ({ ...chain, flaw }))
 }
 
-/** Finds the flaws that deserve a better message than that of OpenSSL. */
+/** Builds the chain of a server's certificates, and finds the flaws that deserve a better message than that of OpenSSL. */
 function chainOf(pair: TlsPair, nowMs: number): TlsChain {
   const [leaf, ...others] = naming('rpc.tls_cert', () => certificatesOf(pair.cert))
   const key = naming('rpc.tls_key', () => keyOf(pair.key))
@@ -106,7 +109,7 @@ export async function flawOfSuccessor(
     : `its chain leads to the authority ${now}, and no longer to ${before}`
 }
 
-/** Whether a chain leads to the issuer of `known`. Only names and key identifiers tell that when neither file has it. */
+/** Whether a chain leads to the issuer of `known`. When neither file contains that issuer, only names and key identifiers can tell. */
 function hasAuthorityOf({ path, top }: TlsChain, known: X509Certificate): boolean {
   if (isSelfSigned(known)) return path.some((one) => hasIssued(known, one))
   if (path.some((one) => hasIssued(one, known))) return true
@@ -115,7 +118,7 @@ function hasAuthorityOf({ path, top }: TlsChain, known: X509Certificate): boolea
   return now === undefined || before === undefined || now === before
 }
 
-/** Node.js does not give the identifier of the issuer's key. */
+/** Reads the identifier of the issuer's key from a certificate, because Node.js does not give it. */
 function authorityKeyOf({ raw }: X509Certificate): string | undefined {
   const [, length = '', rest] = AUTHORITY_KEY.exec(raw.toString('hex')) ?? []
   return rest?.slice(0, 2 * Number.parseInt(length, 16))
@@ -153,7 +156,7 @@ function keyOf(text: string): KeyObject {
   throw new Error('browsers accept keys of RSA, P-256 or P-384, and not those of a chain')
 }
 
-/** The messages of OpenSSL name only its own routines. */
+/** Runs `parse`, and replaces its error with one that names what is damaged. The messages of OpenSSL name only its own routines. */
 function parsing<T>(what: string, parse: () => T): T {
   try {
     return parse()
@@ -171,7 +174,7 @@ function flawOfDates(one: X509Certificate, nowMs: number): string | undefined {
 
 function flawOfUse(one: X509Certificate): string | undefined {
   const name = nameOf(one.subject)
-  // Node.js gives this name to the extended key usage, and leaves it out for a certificate without one.
+  // Node.js calls the extended key usage `keyUsage`, and leaves it out for a certificate without one.
   if (Array.isArray(one.keyUsage) && !one.keyUsage.includes(SERVER_AUTHENTICATION)) {
     return `${name} is not meant for servers`
   }
@@ -199,5 +202,5 @@ const hasIssued = (issuer: X509Certificate, one: X509Certificate): boolean =>
 const isSelfSigned = (one: X509Certificate): boolean =>
   one.subject === one.issuer && one.verify(one.publicKey)
 
-/** Node.js gives no text for an empty name. */
+/** The name in a certificate on one line, for messages. Node.js gives no text for an empty name. */
 const nameOf = (name = 'the certificate'): string => name.replaceAll('\n', ', ')

@@ -18,7 +18,7 @@ const TOKEN = /^bcos_([a-z\d-]{1,40})_[\da-f]{64}$/
 /** A token without its secret. */
 export interface TokenEntry extends Rights {
   readonly name: string
-  /** A time in ISO 8601. @default never */
+  /** When the token expires, in ISO 8601. @default never */
   readonly expires?: string | undefined
 }
 
@@ -35,7 +35,7 @@ export class TokenFolder {
     this.#folder = join(nodeFolder, 'access-tokens')
   }
 
-  /** Returns the token. Only its hash is stored. */
+  /** Creates a token and returns it. Only its hash is stored. */
   create({ name, ...rights }: TokenEntry): string {
     const token = `${TOKEN_START}${name}_${randomBytes(32).toString('hex')}`
     const text = `${JSON.stringify({ ...rights, sha256: hashOf(token) }, null, 2)}\n`
@@ -65,7 +65,7 @@ export class TokenFolder {
       .flatMap((name) => this.#read(name) ?? [])
   }
 
-  /** Returns the same object while the file of the token is unchanged. */
+  /** The entry of a token, or `undefined`. Returns the same object while the file of the token is unchanged. */
   find(token: string): TokenEntry | undefined {
     const [, name = ''] = TOKEN.exec(token) ?? []
     const stored = NAME.test(name) ? this.#read(name) : undefined
@@ -100,7 +100,7 @@ export class TokenFolder {
   }
 }
 
-/** A token has 256 random bits, so it needs neither salt nor a slow hash. */
+/** The stored hash of a token. A token has 256 random bits, so it needs neither salt nor a slow hash. */
 const hashOf = (token: string): string => createHash('sha256').update(token).digest('hex')
 
 function isStored(value: unknown): value is StoredToken {

@@ -16,7 +16,7 @@ interface Message {
 interface Backlog extends Readonly<Record<Direction, Set<Message>>> {
   readonly held: ClientBytes
   bytes: number
-  /** The directions take turns, so that a busy topic does not hold back the client's own messages. */
+  /** The direction whose message is passed next. The directions take turns, so that a busy topic does not hold back the client's own messages. */
   next: Direction
 }
 
@@ -37,7 +37,7 @@ export class AmopPacer {
     return this.#backlogs.has(session) || session.grant?.mayPush() === false
   }
 
-  /** Calls `pass` when the rate allows it. For a pushed message, it is also called when the session has ended. */
+  /** Calls `pass` when the client's rate allows the message. For a pushed message, `pass` is also called when the session has ended. */
   add(session: ChannelSession, direction: Direction, frame: ChannelFrame, pass: () => void): void {
     if (!session.isOpen || !this.isWaiting(session)) {
       this.charge(session, frame)
@@ -56,7 +56,7 @@ export class AmopPacer {
     session.grant?.chargePush(CHANNEL_HEADER_BYTES + data.length)
   }
 
-  /** Call this about every second. */
+  /** Passes the waiting messages that the rates of their clients allow. Call this about every second. */
   resume(): void {
     for (const [session, backlog] of this.#backlogs) {
       while (session.isOpen && backlog.bytes > 0 && session.grant?.mayPush() !== false)
@@ -65,7 +65,7 @@ export class AmopPacer {
     }
   }
 
-  /** The session has ended. */
+  /** Releases the waiting messages of a session that has ended. */
   forget(session: ChannelSession): void {
     const backlog = this.#backlogs.get(session)
     if (backlog === undefined) return

@@ -27,7 +27,7 @@ const ANSWER_MS = 5000
 const BANDWIDTH_RATIO = 4
 const SEQ_DIGITS = 32
 const NOTHING = new Uint8Array(0)
-/** Answers a malformed request. */
+/** The frame that answers a malformed AMOP request of a neighbour. */
 const REFUSED = encodeChannelFrame({
   type: ChannelType.amopResponse,
   seq: PUSH_SEQ,
@@ -161,7 +161,7 @@ export class AmopRelay implements AmopLocal {
   }
 }
 
-/** A frame with topic from a neighbour. Other frame types must not reach clients this way. */
+/** Decodes a neighbour's frame and its topic, if the frame has the given type. Other frame types must not reach clients this way. */
 function addressed(
   bytes: Uint8Array,
   type: number,

@@ -22,7 +22,7 @@ export function sdkKeyOf({ key, publicKeyInfo }: Certificate): string {
   return coordinate(x) + coordinate(y)
 }
 
-/** The same for the modulus of an RSA key, as `openssl rsa -noout -modulus` prints it. */
+/** The key of an SDK in allow lists, from the modulus of its RSA key as `openssl rsa -noout -modulus` prints it. */
 export function sdkKeyOfModulus(digits: string): string {
   const n = Buffer.from(digits.replace(/^(?:00)+/, ''), 'hex').toString('base64url')
   return digestOf(createPublicKey({ key: { kty: 'RSA', n, e: USUAL_EXPONENT }, format: 'jwk' }))

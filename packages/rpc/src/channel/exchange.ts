@@ -10,8 +10,8 @@ import type { WriteListener } from './send-queue.ts'
 import { type ChannelSession, type FrameFormat, textFormat } from './session.ts'
 
 /**
- * The answer to a submission comes this long before its receipt. Both have the same seq, and SDKs take the first frame as
- * the answer (protocol/channel §10).
+ * The gap between the answer to a submitted transaction and its receipt. Both have the same seq, and SDKs take the first frame as the
+ * answer (protocol/channel §10).
  */
 const GAP_MS = 5
 

@@ -9,7 +9,7 @@ import type { ProtocolVersion } from './session.ts'
 const VERSION_MIN = 1
 const VERSION_MAX = 3
 
-/** `ignored`: no answer. `closed`: no common version. */
+/** The result of a handshake. `ignored`: the client gets no answer. `closed`: there is no common version. */
 export type HandshakeOutcome =
   | { readonly type: 'agreed'; readonly version: ProtocolVersion; readonly client: string }
   | { readonly type: 'ignored' }

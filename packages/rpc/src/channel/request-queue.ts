@@ -2,9 +2,9 @@ import type { Timers } from '@bcos-ts/common'
 
 /** Time after which the next request starts although its predecessor still waits, for example for a thread. */
 const HEAD_START_MS = 1
-/** Requests of one client in progress. It is above the number of calls that may wait for their thread. */
+/** Maximum number of requests of one client in progress. It is above the number of calls that may wait for their thread. */
 const OPEN_MAX = 256
-/** Transactions of one client without an answer: those that arrive while another thread executes a block. */
+/** Maximum number of unanswered transactions of one client. They are those that arrive while another thread executes a block. */
 const SUBMISSIONS_MAX = 2048
 
 /** A request that has not started. */
@@ -37,7 +37,7 @@ export class RequestQueue {
   #open = 0
   #submissions = 0
   #isAfterSubmission = false
-  /** The next request waits for its predecessor. */
+  /** Whether the next request waits for its predecessor. */
   #isHeld = false
   #isWoken = false
 
@@ -73,7 +73,7 @@ export class RequestQueue {
     return 'start' in request ? this.#submissions < SUBMISSIONS_MAX : this.#open < OPEN_MAX
   }
 
-  /** No request is answered inside of the read event (protocol/channel §10). */
+  /** Starts the due requests in a microtask, because no request is answered inside of the read event (protocol/channel §10). */
   #wake(): void {
     if (this.#isWoken || this.#first === undefined) return
     this.#isWoken = true

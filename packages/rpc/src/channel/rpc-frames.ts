@@ -12,7 +12,7 @@ import type { TextClient } from './text-client.ts'
 
 /** Maximum size of a client's queued requests. A client with more is disconnected. */
 const REQUESTS_BYTES_MAX = 134_217_728
-/** Transactions in larger frames take their turn like other requests. */
+/** Maximum size of a frame that is queued as a submission. Transactions in larger frames take their turn like other requests. */
 const SUBMISSION_BYTES_MAX = 16_384
 const SUBMISSION = /"method"\s*:\s*"sendRawTransaction(?:AndGetProof)?"/
 
@@ -43,7 +43,7 @@ export class RpcFrames {
     this.#checkSize()
   }
 
-  /** A text message of a WebSocket. */
+  /** Queues the JSON-RPC request in a text message of a WebSocket. */
   onText(message: Uint8Array, socket: TextClient, path: string | undefined): void {
     const answer = (): Promise<void> => {
       const text = fromUtf8(message)
@@ -54,7 +54,7 @@ export class RpcFrames {
     this.#checkSize()
   }
 
-  /** The session has ended. */
+  /** Drops the queued requests when the session has ended. */
   end(): void {
     this.#requests.clear()
   }
@@ -70,7 +70,10 @@ export class RpcFrames {
     else this.#requests.add({ bytes, answer: () => this.#answer(fromUtf8(data), exchange) })
   }
 
-  /** A request that only looks like a transaction gains nothing but an earlier start. */
+  /**
+   * Queues a request, as a submission if its text looks like one. A request that only looks like a transaction gains nothing but an earlier
+   * start.
+   */
   #queueText(text: string, exchange: Exchange): void {
     const [requests, bytes] = [this.#requests, text.length]
     const answer = (): Promise<void> => this.#answer(text, exchange)
@@ -111,7 +114,7 @@ export class RpcFrames {
     }
   }
 
-  /** A handshake changes it. */
+  /** The state that the transactions of this session share. It is built again when a handshake has changed how refusals are sent. */
   #currentSender(): Sender | undefined {
     const parts = dispatchPartsOf(this.#parts.rpc)
     if (parts === undefined) return undefined

@@ -3,7 +3,7 @@ import { TextWriter } from '../views/text-writer.ts'
 /** One write takes no further frame after this many bytes. */
 const JOINED_BYTES = 200_000
 
-/** Learns when its frame has been sent. */
+/** A listener that is told when its frame has been sent. */
 export interface WriteListener {
   onWritten(nowMs: number): void
 }

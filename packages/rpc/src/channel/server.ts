@@ -42,7 +42,10 @@ import { TextClient } from './text-client.ts'
 const IDLE_MS = 60_000
 /** Interval to close idle sessions and to resume event filters and AMOP. */
 const TICK_MS = 1000
-/** The time is read at every interval. A larger step means that the clock was changed or the process was suspended. */
+/**
+ * Largest step of the clock that counts as elapsed time. The time is read at every interval, so a larger step means that the clock was
+ * changed or the process was suspended.
+ */
 const LEAP_MAX_MS = 10_000
 const SEND_QUEUE_BYTES_MAX = 134_217_728
 const RECEIVE_BYTES_MAX = 536_870_912
@@ -52,9 +55,9 @@ const EVENTS_BYTES_MAX = 4_194_304
 const AMOP_BYTES_MAX = { client: 67_108_864, all: 134_217_728 } as const
 /** Maximum number of topics per client. Further ones are ignored. */
 const TOPICS_MAX = 4096
-/** So many topics of blocks belong to a connection, and need no room in the budget of its client. */
+/** Number of topics for block notifications that a connection may have without using the memory budget of its client. */
 const FREE_BLOCK_TOPICS = 16
-/** Names in a handshake of the SDKs that cut the stream into frames themselves. */
+/** The names that SDKs give in a handshake if they split the stream into frames themselves, and so can read joined frames. */
 const READING_JOINED: ReadonlySet<string> = new Set(['java-sdk', 'bcos-ts'])
 const EMPTY_TOPIC = ''
 const BLOCK_TOPIC = /^_block_notify_\d+$/
@@ -300,7 +303,10 @@ export class ChannelServer implements Startable {
     }
   }
 
-  /** Checks the token, so that refused clients do not use up the common rates, then those, then the allow list (protocol/channel §19, §20). */
+  /**
+   * Admits a request or throws. Checks the client's token first, so that refused clients do not use up the common rates, then the rates of
+   * the node and the group, then the allow list (protocol/channel §19, §20).
+   */
   #admit(session: ChannelSession, method: string, groupId: number | undefined): void {
     session.grant?.admit(method, groupId)
     const { nodeLimit = unlimited, groupLimit } = this.#init
@@ -327,7 +333,10 @@ export class ChannelServer implements Startable {
     })
   }
 
-  /** A client without a certificate uses the HTTP port and has the rights of its token. */
+  /**
+   * Whether the allow list of a group admits a client. A client without a certificate passes: it uses the HTTP port and has the rights of
+   * its token.
+   */
   #isAllowed({ sdkKey }: ChannelSession, groupId: number): boolean {
     return sdkKey === undefined || (this.#init.isSdkAllowed?.(groupId, sdkKey) ?? true)
   }
@@ -437,7 +446,7 @@ export class ChannelServer implements Startable {
   }
 }
 
-/** Version 1 sends one character. An SDK that sends no data expects none (protocol/channel §15). */
+/** Answers a heartbeat. Version 1 of the protocol sends one character. An SDK that sends no data expects none (protocol/channel §15). */
 function onHeartbeat(frame: ChannelFrame, session: ChannelSession): void {
   if (session.version > 1) {
     session.send({ ...frame, result: 0, data: utf8(compactJson({ heartBeat: 1 })) })

@@ -37,11 +37,11 @@ export function textFormat(type: number): FrameFormat<string> {
 /** Receives the data of a client. */
 export interface ClientHandler {
   onData(piece: Uint8Array): void
-  /** A text message of a WebSocket, in UTF-8. */
+  /** Receives a text message of a WebSocket, in UTF-8. */
   onText?(message: Uint8Array): void
   /** Sends the answer to a frame that the connection has refused itself. */
   answer?(frame: ChannelFrame): void
-  /** Called exactly once. No other call follows. */
+  /** Called exactly once, when the connection has closed. No other call follows. */
   onClose(reason: string): void
 }
 
@@ -61,14 +61,17 @@ export interface ClientConnection {
   refuse?(reason: string): void
   /** Starts to read. Call it once. */
   open(handler: ClientHandler): void
-  /** `onWritten` is called when all bytes have been sent, `onPiece` after each part. `isText` answers a text message. */
+  /**
+   * Sends bytes to the client. `onWritten` is called when all have been sent, `onPiece` after each part. `isText` marks the answer to a
+   * text message.
+   */
   write(
     bytes: Uint8Array,
     onWritten: () => void,
     onPiece?: (count: number) => void,
     isText?: boolean,
   ): void
-  /** Sends all written data first. */
+  /** Closes the connection after all written data have been sent. */
   close(): void
   /** Closes immediately, for a client that does not read. @default {@link close} */
   abort?(): void
@@ -114,9 +117,9 @@ export class ChannelSession {
   readsJoined = false
   /** Topics of the client's last subscription. */
   topics: ReadonlySet<string> = new Set()
-  /** The name by which its heavy calls take turns. */
+  /** The name of the client, by which its heavy calls take turns with those of other clients. */
   readonly client: string
-  /** Absent for a client without limits. */
+  /** The rights and the rate of the client. Absent for a client without limits. */
   readonly grant: Grant | undefined
   readonly mayUseAmop: boolean
   readonly #connection: ClientConnection
@@ -132,7 +135,7 @@ export class ChannelSession {
   #lastActiveMs: number
   #handler: ChannelSessionHandler | undefined
   #isOpen = true
-  /** Ethereum's clients send no heartbeats, so they are not closed for silence. */
+  /** Whether the client has sent a text message. Ethereum's clients do that and send no heartbeats, so they are not closed for silence. */
   #hasText = false
 
   constructor(connection: ClientConnection, parts: ChannelSessionParts) {
@@ -160,7 +163,10 @@ export class ChannelSession {
     return this.#connection.sdkKey
   }
 
-  /** A certificate is not enough: the authority of any member can issue one under any name. */
+  /**
+   * Whether the client may use documents, which needs a token. A certificate is not enough: the authority of any member can issue one under
+   * any name.
+   */
   get mayUseDocuments(): boolean {
     return this.#connection.visitor?.hasToken === true
   }

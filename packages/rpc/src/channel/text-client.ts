@@ -57,7 +57,7 @@ export class TextClient implements PushTarget {
     else listener()
   }
 
-  /** The session has ended. */
+  /** Calls the listeners of `onClose` when the session has ended. */
   end(): void {
     for (const listener of this.#onClose.splice(0)) listener()
   }

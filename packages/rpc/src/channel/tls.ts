@@ -14,22 +14,19 @@ import { isOfAgency, sdkKeyOf } from './certificate.ts'
 import type { ClientListener } from './server.ts'
 import type { ClientConnection, ClientHandler } from './session.ts'
 
-/**
- * Connections before the end of their handshake have separate places, so that they cannot displace authenticated
- * clients.
- */
+/** Maximum number of connections in a handshake. They are counted separately, so that they cannot displace authenticated clients. */
 const HANDSHAKES_MAX = 256
 
 /** Options of the caller. Keys and certificates are PEM text. */
 export interface TlsListenerInit {
   readonly host: string
-  /** 0 selects a free one. */
+  /** The port to listen on. 0 selects a free one. */
   readonly port: number
   /** `node.key` of the channel's certificate set. */
   readonly key: string
   /** `node.crt`: own certificate, then those above it. */
   readonly certificate: string
-  /** `ca.crt`. Certificates of all clients must lead to it. */
+  /** The root certificate, `ca.crt`. Certificates of all clients must lead to it. */
   readonly ca: string
   /** `gmennode.crt` and `gmennode.key`. They select national TLS. */
   readonly encryptionCertificate?: string | undefined
@@ -38,9 +35,9 @@ export interface TlsListenerInit {
   readonly isAgencyChecked?: boolean
   /** Time limit for a handshake, ms. @default 10_000 */
   readonly handshakeMs?: number
-  /** Timers for that limit. @default the system's */
+  /** Timers for the time limit of handshakes. @default the system's */
   readonly timers?: Timers
-  /** When all places are in use, the address with the most connections loses an idle one. @default 1024 in total */
+  /** Limits on the number of connections. When they are reached, the address with the most connections loses an idle one. @default 1024 in total */
   readonly limits?: Partial<AcceptLimits>
 }
 
@@ -54,7 +51,7 @@ export class TlsListener implements ClientListener {
   #port: number
   #onClient: ((connection: ClientConnection) => void) | undefined
 
-  /** Throws `RPC_INVALID_CERTIFICATE`. */
+  /** Throws `RPC_INVALID_CERTIFICATE` when the key and the certificates cannot be used. */
   constructor(init: TlsListenerInit, { logger }: { readonly logger: Logger }) {
     this.#init = init
     this.#port = init.port

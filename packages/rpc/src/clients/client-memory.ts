@@ -13,9 +13,9 @@ export interface ClientMemoryInit {
 export interface ClientBytes {
   /** Adds to the total. May disconnect this client or others. */
   readonly hold: (bytes: number) => void
-  /** The data were sent or processed. */
+  /** Subtracts bytes from the total after they were sent or processed. */
   readonly release: (bytes: number) => void
-  /** The client has disconnected. */
+  /** Releases all memory of the client after it has disconnected. */
   readonly end: () => void
 }
 
@@ -39,7 +39,7 @@ export class ClientMemory {
     this.#log = logger.child('RPC')
   }
 
-  /** `drop` must disconnect the client immediately, even if it does not read. */
+  /** Starts to count the memory of a client. `drop` must disconnect the client immediately, even if it does not read. */
   open(remote: string, drop: (reason: string) => void): ClientBytes {
     const holder: Holder = { remote, drop, bytes: 0, sinceMs: 0 }
     return {
@@ -49,7 +49,7 @@ export class ClientMemory {
     }
   }
 
-  /** Call this about every second. */
+  /** Disconnects the clients that have made no progress for `stallMs`. Call this about every second. */
   dropStalled(): void {
     const { stallMs = Number.POSITIVE_INFINITY } = this.#init
     const nowMs = this.#clock.nowMs()
@@ -103,14 +103,14 @@ interface Holder {
   readonly remote: string
   readonly drop: (reason: string) => void
   bytes: number
-  /** Time of the last decrease. */
+  /** When the memory of this client last decreased. */
   sinceMs: number
 }
 
 const SEND_BYTES_MAX = 268_435_456
 const STALL_MS = 30_000
 
-/** For unread answers. */
+/** Creates the memory limit for answers that clients have not read yet. */
 export function answerMemory(
   parts: { readonly clock: Clock; readonly logger: Logger },
   { bytesMax = SEND_BYTES_MAX, stallMs = STALL_MS }: Partial<ClientMemoryInit> = {},
@@ -119,7 +119,7 @@ export function answerMemory(
   return new ClientMemory({ bytesMax, stallMs, complaint }, parts)
 }
 
-/** For unfinished requests. */
+/** Creates the memory limit for requests that have not arrived in full. */
 export function requestMemory(
   parts: { readonly clock: Clock; readonly logger: Logger },
   bytesMax: number,

@@ -9,12 +9,12 @@ export interface ConnectionShareInit {
   readonly connectionsPerAddressMax?: number | undefined
 }
 
-/** Minimum interval of log messages about full places. */
+/** Minimum interval of the warnings that the limit of connections is reached. */
 const WARNING_MS = 60_000
 
 /** The place of one connection. */
 export interface ConnectionSlot {
-  /** The client has sent data. */
+  /** Marks the connection as active, because the client has sent data. */
   readonly touch: () => void
   /** Whether the client waits for an answer. Such connections are closed last. */
   isBusy: boolean
@@ -63,7 +63,7 @@ export class ConnectionShare {
     }
   }
 
-  /** Includes the new connection: at equal numbers its own address loses one. */
+  /** The address with the most connections, counting the new connection. At equal numbers, the address of the newcomer is chosen. */
   #busiest(newcomer: string): [string, Set<Connection>] {
     let busiest: [string, Set<Connection>] | undefined
     let most = 0

@@ -4,7 +4,7 @@ import type { Grant } from '../access/grant.ts'
 import { tooMuch } from '../access/refusal.ts'
 import type { ClientBytes } from './client-memory.ts'
 
-/** A client needs these frames to keep its connection and its subscriptions. */
+/** The types of the control frames, which a client needs to keep its connection and its subscriptions. */
 const CONTROL: ReadonlySet<number> = new Set([
   ChannelType.heartbeat,
   ChannelType.handshake,
@@ -13,9 +13,9 @@ const CONTROL: ReadonlySet<number> = new Set([
   ChannelType.unregisterEvent,
 ])
 const CONTROL_BYTES_MAX = 4096
-/** Such a frame is as much work as this many refusals. */
+/** The cost of one control frame, as the number of refusals that are as much work. */
 const CONTROL_WEIGHT = 50
-/** Reading this much is as much work as one refusal. */
+/** The number of bytes whose reading is as much work as one refusal. */
 const BYTES_OF_A_REFUSAL = 16_384
 
 export interface PacedInputParts {
@@ -34,7 +34,7 @@ export interface PacedInputParts {
  */
 export class PacedInput {
   readonly #parts: PacedInputParts
-  /** The rest of the last read from the socket. */
+  /** The messages that wait for the client's rate: the rest of the last read from the socket. */
   readonly #waiting: (readonly [message: Uint8Array, isText: boolean])[] = []
   #cancel: (() => void) | undefined
 
@@ -61,7 +61,7 @@ export class PacedInput {
     this.#parts.socket.resume()
   }
 
-  /** Returns `false` when the message must wait. */
+  /** Passes a message on, or refuses it. Returns `false` when the message must wait. */
   #take(message: Uint8Array, isText: boolean): boolean {
     const { grant, deliver, answer } = this.#parts
     if (grant.takeBytes(message.length)) {

@@ -5,7 +5,7 @@ const BYTES_MAX = 48 * MEBIBYTE
 const ENTRY_BYTES = 1024
 /** The memory of one address or topic in a set. */
 export const VALUE_BYTES = 160
-/** A client without a token or a certificate is named by its address. */
+/** Matches the name of an anonymous client: a client without a token or a certificate is named by its address. */
 const ANONYMOUS = /^[\da-f.:/]*$/i
 
 const WHAT = 'filters and subscriptions'
@@ -13,11 +13,11 @@ const REMEDY = 'remove some, or name fewer values'
 const CLIENT_IS_FULL = `the ${WHAT} of a client have a budget of ${CLIENT_BYTES_MAX / MEBIBYTE} MiB: ${REMEDY}`
 const NODE_IS_FULL = `the ${WHAT} of all clients have a budget of ${BYTES_MAX / MEBIBYTE} MiB: ${REMEDY}`
 
-/** Something that a client leaves in the node. */
+/** Something that a client keeps in the node: a filter, a subscription or a list of topics. */
 export interface Registration {
-  /** The memory of its values. */
+  /** The memory that the addresses and topics of the registration take. */
   readonly bytes: number
-  /** Removes it to make room, and tells its client if that is possible. */
+  /** Removes the registration to make room, and tells its client if that is possible. */
   readonly evict: (reason: string) => void
   readonly isExpired?: () => boolean
 }
@@ -27,7 +27,7 @@ export type Release = () => void
 
 interface Account {
   readonly isAnonymous: boolean
-  /** In the order of their creation. */
+  /** The registrations of the client, in the order of their creation. */
   readonly all: Map<Registration, Release>
   bytes: number
 }
@@ -37,7 +37,7 @@ export class Registrations {
   readonly #accounts = new Map<string, Account>()
   #bytes = 0
 
-  /** Returns the reason when there is no room. */
+  /** Charges a registration to its client. Returns the function that releases it, or the reason when there is no room. */
   add(client: string, registration: Registration): Release | string {
     const bytes = ENTRY_BYTES + registration.bytes
     const wanted = (): number => (this.#accounts.get(client)?.bytes ?? 0) + bytes
@@ -63,7 +63,10 @@ export class Registrations {
     return release
   }
 
-  /** Anonymous clients give way to all others. Among equals, the largest gives way to one that stays smaller. */
+  /**
+   * The client that must give up a registration to make room. Anonymous clients give way to all others. Among equals, the largest gives way
+   * to one that stays smaller.
+   */
   #loserTo(isAnonymous: boolean, wanted: number): Account | undefined {
     const all = [...this.#accounts.values()]
     const anonymous = all.filter((one) => one.isAnonymous)

@@ -3,7 +3,7 @@ import { requestsIn } from '../access/grant.ts'
 import { Rates } from '../access/rates.ts'
 import { overRate } from '../access/refusal.ts'
 
-/** Searches of one client that run at the same time. The size of an answer is known only at its end. */
+/** Maximum number of searches of one client at the same time. The size of an answer is known only when its search ends. */
 const SEARCHES_MAX = 2
 
 interface Searches {

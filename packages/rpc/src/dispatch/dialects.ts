@@ -13,9 +13,9 @@ import type { ParsedRequest } from '@bcos-ts/protocol/internal/ports'
 import { OwnMethodError, RpcError } from '../errors.ts'
 
 export interface Dialect {
-  /** `null` for an id that is missing or invalid. */
+  /** The id of a request; `null` for an id that is missing or invalid. */
   idOf(request: JsonObject): JsonValue
-  /** Throws for an invalid request. */
+  /** The name of the requested method. Throws for an invalid request. */
   methodOf(request: JsonObject): string
   success(id: JsonValue, result: JsonValue): string
   failure(id: JsonValue, error: unknown): string

@@ -17,9 +17,9 @@ import { parseJson } from '../parse-json.ts'
 
 const PROTOCOL_ID = protocolIdOf(0, P2pModule.forwarding)
 const Packet = { request: 0, answers: 1, noGroup: 2, tooLarge: 3 } as const
-/** It is longer than the longest call, and than the wait of `sendRawTransactionAndHold`. */
+/** Time limit for the answer to a forwarded request. It is longer than the longest call, and than the wait of `sendRawTransactionAndHold`. */
 const DEADLINE_MS = 60_000
-/** The rest of a frame is for its header. */
+/** Maximum size of a forwarded payload. The rest of a frame is for its header. */
 const PAYLOAD_BYTES_MAX = FRAME_BYTES_MAX - 1024
 
 /** The section `[forwarding]` of `config.ini`. */
@@ -118,7 +118,10 @@ export class Forwarder implements Startable {
     })
   }
 
-  /** Compact JSON has no line break, so lines separate the parts. Returns `false` for a payload that no frame holds. */
+  /**
+   * Sends lines to a node as one payload. Compact JSON has no line break, so lines can separate the parts. Returns `false` for a payload
+   * that no frame holds.
+   */
   #send(to: NodeId, packetType: number, lines: readonly string[]): boolean {
     const payload = utf8(lines.join('\n'))
     if (payload.length > PAYLOAD_BYTES_MAX) return false
@@ -130,7 +133,7 @@ export class Forwarder implements Startable {
     const isRequest = packetType === Packet.request
     const isAwaited = isRequest || [...this.#open.values()].some(({ node }) => node === from)
     if (!isAwaited) return
-    // The number is enough to refuse a stranger, whose request costs nothing more.
+    // The number in the first line is enough to refuse a stranger, so the rest of its request is not decoded.
     const isRefused = isRequest && from !== this.routes.from
     const [number = '', ...lines] = fromUtf8(isRefused ? payload.subarray(0, 16) : payload).split(
       '\n',

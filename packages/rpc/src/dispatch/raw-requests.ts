@@ -46,12 +46,12 @@ for (const high of HEX_DIGITS) {
     PAIRS[(high.charCodeAt(0) << 8) | low.charCodeAt(0)] = Number.parseInt(high + low, 16)
 }
 
-/** A single request, or `undefined`. */
+/** Reads a single `sendRawTransaction` request; `undefined` for anything else. */
 export function readRawRequest(bytes: Uint8Array): RawRequest | undefined {
   return new Reader(bytes).request()
 }
 
-/** A batch of nothing but such requests, or `undefined`. */
+/** Reads a batch that contains only `sendRawTransaction` requests; `undefined` for anything else. */
 export function readRawBatch(bytes: Uint8Array, countMax: number): RawRequest[] | undefined {
   const reader = new Reader(bytes)
   if (!reader.skipMark(Mark.openList)) return undefined
@@ -63,7 +63,7 @@ export function readRawBatch(bytes: Uint8Array, countMax: number): RawRequest[] 
   return reader.skipMark(Mark.closeList) ? requests : undefined
 }
 
-/** Fills `into`, which contains zeros. Returns whether it has found only digits. */
+/** Decodes hexadecimal digits into `into`, which must contain zeros. Returns whether all characters were digits. */
 function decodeHex(text: DataView, start: number, into: Uint8Array): boolean {
   const { length } = into
   let signs = 0
@@ -77,7 +77,7 @@ function decodeHex(text: DataView, start: number, into: Uint8Array): boolean {
   return signs >= 0
 }
 
-/** Like the parser, it ignores what follows the value. */
+/** Reads `sendRawTransaction` requests from bytes. Like the JSON parser, it ignores what follows the value. */
 class Reader {
   readonly #bytes: Uint8Array
   #view: DataView | undefined
@@ -129,7 +129,7 @@ class Reader {
     return isText && this.#hex() && this.skipMark(Mark.closeList)
   }
 
-  /** Up to the end of the string. */
+  /** Reads the transaction from the hexadecimal digits up to the end of the JSON string. Returns whether they are valid. */
   #hex(): boolean {
     const bytes = this.#bytes
     // The search of a Buffer is ten times as fast.
@@ -143,7 +143,7 @@ class Reader {
     return isHex
   }
 
-  /** -1 without a digit. What it leaves of a number fails as the next mark. */
+  /** Reads a decimal integer; -1 without a digit. Whatever is left of a longer number makes the check of the next mark fail. */
   #integer(digitsMax: number): number {
     if (this.skipMark(ZERO)) return 0
     let value = 0

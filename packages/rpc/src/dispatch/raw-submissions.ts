@@ -14,7 +14,7 @@ import type { Runner } from './runner.ts'
 
 const METHOD = 'sendRawTransaction'
 
-/** What the dispatcher shares. */
+/** The parts of the JSON-RPC dispatcher that the fast path for raw transactions uses too. */
 export interface DispatchParts {
   readonly intake: Intake
   readonly router: Router
@@ -47,7 +47,7 @@ export abstract class RawSubmission implements SubmissionRequest, IntakeListener
 
   protected abstract answer(text: string): void
 
-  /** Whether the caller may send it. If not, the answer follows. */
+  /** Whether the caller may send this transaction. If not, the refusal is sent as the answer. */
   admit(): boolean {
     try {
       this.parts.router.admit(this.call.caller, METHOD, this.groupId)

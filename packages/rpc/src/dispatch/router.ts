@@ -68,7 +68,10 @@ export class Router {
     return path !== undefined && isEthereumPath(path)
   }
 
-  /** A forwarded transaction has no pushed receipt, so a caller that expects one must use the node that has the group. */
+  /**
+   * The groups whose requests are forwarded for this caller. A forwarded transaction has no pushed receipt, so a caller that expects one
+   * must use the node that has the group.
+   */
   forwardedFor({ onReceipt, isForwarded }: RpcCaller): ReturnType<ForwardedGroups> {
     return onReceipt === undefined && isForwarded !== true ? this.#forwarded() : undefined
   }
@@ -88,7 +91,10 @@ export class Router {
     return this.#find(name).method
   }
 
-  /** An entrance answers nothing about its node or another group, because a thread could not. */
+  /**
+   * Throws unless a request is for this group. The entrance of a group answers nothing about its node or another group, because a group on
+   * its own thread could not.
+   */
   assertOfGroup({ dialect, method, params }: ParsedRequest, groupId: number): void {
     const target = dialect === '2.x' ? this.#find(method).target : this.#ethereum.targetOf(method)
     if (target !== 'group') throw new RpcError('RPC_METHOD_NOT_FOUND')

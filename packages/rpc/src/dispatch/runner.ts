@@ -14,9 +14,9 @@ import type { Turns } from '../turns.ts'
 import type { AnswerBudget } from './answer-budget.ts'
 import { DIALECTS } from './dialects.ts'
 
-/** Characters of all answers of a batch. Later requests are refused. */
+/** Maximum number of characters in all answers of a batch. Later requests of the batch are refused. */
 const BATCH_ANSWER_MAX = 104_857_600
-/** These methods collect their large answers with pauses, so that many could run at once. */
+/** Matches the methods that search logs. They collect their large answers with pauses, so many could run at once. */
 const SEARCH = /^eth_get(?:Logs|FilterLogs|FilterChanges)$/
 
 /** Calls the method of a request. */
@@ -35,7 +35,7 @@ export class Runner {
     this.#log = log
   }
 
-  /** One after the other, with pauses for other work. */
+  /** Answers requests one after the other, with pauses for other work. */
   answerAll<T extends ParsedRequest>(
     requests: readonly T[],
     run: Run<T>,
@@ -90,7 +90,7 @@ export class Runner {
       SEARCH.test(request.method) ? budget.inTurn(client, () => answer(request)) : answer(request)
   }
 
-  /** Returns a promise only when necessary. Most answers are synchronous, and a batch may contain a thousand. */
+  /** Answers one request. Returns a promise only when necessary: most answers are synchronous, and a batch may contain a thousand. */
   answer<T extends ParsedRequest>(request: T, run: Run<T>): string | Promise<string> {
     try {
       const result = run(request)
@@ -104,7 +104,7 @@ export class Runner {
     }
   }
 
-  /** Only a broken invariant is thrown again. */
+  /** Writes the error answer to a request. Only the error of a broken invariant is thrown again. */
   fail({ dialect, id, method }: Omit<ParsedRequest, 'params'>, error: unknown): string {
     if (error instanceof InvariantViolation) throw error
     const failure = error instanceof RpcError ? (error.cause ?? error) : error
@@ -123,7 +123,7 @@ export class Runner {
     }
   }
 
-  /** A method runs again when the old block that it needs has been loaded. */
+  /** Runs a failed method again when the old block that it needs has been loaded. Any other error becomes the answer. */
   #retryOrFail<T extends ParsedRequest>(request: T, run: Run<T>, error: unknown) {
     return readyOf(error)?.then(() => this.answer(request, run)) ?? this.fail(request, error)
   }

@@ -22,9 +22,9 @@ const HASH_BYTES = 32
 /** The listed transactions of a block. Each member reads only what it returns. */
 export interface BlockListing extends BlockHead {
   readonly count: number
-  /** By its index among the listed transactions. */
+  /** The transaction at an index among the listed transactions. */
   at(index: number): ListedTransaction | undefined
-  /** By its position in the stored block. A caller that has the transaction saves its second read. */
+  /** The listed transaction at a position in the stored block. A caller that has the transaction passes it, to save a second read. */
   atPosition(position: number, transaction?: Transaction): ListedTransaction | undefined
   logsAt(place: ReceiptPlace): ListedLogs | undefined
   gasUsed(): bigint
@@ -33,7 +33,7 @@ export interface BlockListing extends BlockHead {
   transactionBytes(): number
 }
 
-/** The block must not be above the height. */
+/** Opens the listing of a block, whose number must not be above the height of the chain. */
 export function openListing(context: Context, number: number): BlockListing {
   // The receipts of old chain formats have sums of gas, which the stored totals would add up again.
   const parts =

@@ -26,7 +26,7 @@ type BlockReader = (
   second: JsonValue | undefined,
 ) => JsonValue | Promise<JsonValue>
 
-/** A method whose first parameter is a block. An unknown one gives `null`. */
+/** Makes a method whose first parameter names a block. An unknown block gives `null`. */
 function byNumber(read: BlockReader): EthereumMethod['run'] {
   return (context, [given, second]) => {
     const number = findBlock(context.group.chain, given)
@@ -34,7 +34,10 @@ function byNumber(read: BlockReader): EthereumMethod['run'] {
   }
 }
 
-/** Tools take the time from the latest block. A client that polls one method keeps its share of blocks for the other. */
+/**
+ * Asks the group for a recent block before it reads, because tools take the time from the latest block. Each method has its own share of
+ * such blocks, so polling one method leaves a client the share of another.
+ */
 function whenRecent(
   { group, client = '' }: Context,
   method: string,
@@ -48,7 +51,7 @@ function byHash(read: BlockReader): EthereumMethod['run'] {
   return (context, [hash, second]) => method(context, [`0x${readHash(hash, 'block hash')}`, second])
 }
 
-/** `undefined` for a transaction that is in no block, or not listed. */
+/** Finds a transaction and its block by hash. `undefined` for a transaction that is in no block, or not listed. */
 export function findMined(
   context: Context,
   hash: HashText,
@@ -60,7 +63,10 @@ export function findMined(
   return one && [block, one]
 }
 
-/** A node that still downloads old blocks cannot say that a transaction is in none, unless it waits in its pool. */
+/**
+ * Looks up a transaction in the chain. A node that still downloads old blocks cannot say that a transaction is in no block, and throws
+ * unless the transaction waits in its pool.
+ */
 function minedOrWaiting({ group: { chain, pool } }: Context, hash: HashText) {
   try {
     return chain.transaction(hash)
@@ -179,7 +185,7 @@ export const blockMethods: Methods = {
       const hash = hashOf(params)
       const mined = findMined(context, hash)
       if (mined !== undefined) return receiptView(...mined, context.suite)
-      // Its sender would wait for ever.
+      // A transaction that was refused for its work gets an error. With `null`, its sender would wait for ever.
       const refusal = context.group.pool.workRefusalOf(hash)
       if (refusal !== undefined && refusal.isUndecided !== true) throw refused(refusal.reason)
       return null

@@ -28,7 +28,7 @@ export interface EthereumOptions {
   readonly clientVersion?: string | undefined
   /** The time of the next block, for estimates and calls at `pending`, ms. @default the time of the clock */
   readonly nextTimestamp?: (() => bigint) | undefined
-  /** By name. They run on the thread of the node. */
+  /** Own methods beside those of Ethereum, by name. They run on the thread of the node. */
   readonly methods?: Readonly<Record<string, OwnEthereumMethod>> | undefined
 }
 
@@ -38,7 +38,7 @@ export interface Context extends RpcServices {
   readonly clock: Clock
   readonly turns: Turns
   readonly registrations: Registrations
-  /** See `RpcCaller.client`. */
+  /** The name of the client that asks. See `RpcCaller.client`. */
   readonly client?: string | undefined
 }
 

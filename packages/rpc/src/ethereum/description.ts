@@ -34,7 +34,10 @@ const PRECOMPILES = {
   P256VERIFY: 0x1_00,
 }
 
-/** The extension is the only fork. It starts with the chain, or after the block with the deciding vote. */
+/**
+ * The fork configuration for `eth_config`. The extension `ethereum` is the only fork. It starts with the chain, or after the block with the
+ * deciding vote.
+ */
 function config({ group: { chain } }: Context): JsonValue {
   const setting = chain.systemConfig(ETHEREUM_CHAIN_ID_KEY)
   if (setting === undefined)

@@ -1,18 +1,18 @@
 import { hasWording } from '@bcos-ts/common/internal'
 import { RpcError } from '../errors.ts'
 
-/** A call has reverted. Clients decode `data`. */
+/** The error for a call that has reverted. Clients decode `data`. */
 export function reverted(data: string, reason: string | undefined): RpcError {
   const error = new RpcError('RPC_ETH_REVERTED', reason === undefined ? '' : `: ${reason}`)
   return Object.assign(error, { data })
 }
 
-/** Error -32602. */
+/** The error for invalid parameters, -32602. */
 export function invalidParams(text: string): RpcError {
   return new RpcError('RPC_ETH_INVALID_PARAMS', text)
 }
 
-/** Error -32000. */
+/** The general error for a refused request, -32000. */
 export function refused(text: string): RpcError {
   return new RpcError('RPC_ETH_REFUSED', text)
 }
@@ -29,7 +29,10 @@ export function overLimit(text: string): RpcError {
 export const EXTENSION_REMEDY =
   'use `bcos-ts build-chain --ethereum`, switch the extension on with `bcos-ts extension`, or use `bcos-ts dev --ethereum`'
 
-/** Tools often have an address without a group, and reach one in which their account is not registered. */
+/**
+ * Adds a hint to the refusal of an unregistered sender. Tools often have a URL without a group, and so reach a group in which their account
+ * is not registered.
+ */
 export function withGroupHint(reason: string): string {
   return hasWording(reason, 'unregisteredSender')
     ? `${reason}. If it is registered, name its group in the address of the node, such as /eth/2`

@@ -13,7 +13,7 @@ import { knownBlock, listOf, optional, readQuantity, unexpected } from './params
 import { baseFeeOf } from './settings.ts'
 import { blockGasLimit } from './views.ts'
 
-/** Both as in geth. More blocks are cut to this number. */
+/** Maximum numbers of blocks and of percentiles in `eth_feeHistory`, both as in geth. A request for more blocks is cut to the maximum. */
 const HISTORY_BLOCKS_MAX = 1024
 const PERCENTILES_MAX = 100
 

@@ -21,7 +21,7 @@ const UNUSED_MS = 300_000
 const BLOCKS_PER_POLL = 1024
 /** At least this many hashes of new transactions are kept for filters that are polled late. */
 const ARRIVALS_KEPT = 50_000
-/** Complete transactions in one answer. */
+/** Maximum number of complete transactions in the answer to one poll. */
 const TRANSACTIONS_PER_POLL = 1000
 
 type Subject =
@@ -40,14 +40,14 @@ interface Filter {
   readonly subject: Subject
   readonly client: string
   readonly release: Release
-  /** The next block, or the next arrival. */
+  /** What the filter reports next: the number of a block, or the position among the arrived transactions. */
   next: number
   usedMs: number
-  /** Polls take turns, so that nothing is reported twice. */
+  /** The latest poll of this filter. Polls take turns, so that nothing is reported twice. */
   poll: Promise<unknown>
 }
 
-/** Others cannot guess it. */
+/** A random id for a filter or a subscription, which other clients cannot guess. */
 export function newId(): string {
   return quantity(bytesToBigInt(randomBytes(16)) | (1n << 127n))
 }
@@ -58,7 +58,7 @@ export class Filters {
   readonly #clock: Clock
   readonly #filters = new Map<string, Filter>()
   #arrivals: string[] = []
-  /** Arrivals before those in the list. */
+  /** The number of transactions that arrived before those that are still in the list. */
   #forgotten = 0
   #stopListening: (() => void) | undefined
 
@@ -107,7 +107,7 @@ export class Filters {
     return isKnown
   }
 
-  /** The blocks after `height` no longer exist. */
+  /** Tells the filters that the blocks after `height` no longer exist. */
   rewind(height: number): void {
     this.index.clear()
     for (const filter of this.#filters.values()) {
@@ -158,7 +158,7 @@ export class Filters {
     })
   }
 
-  /** The client with the most filters loses its oldest, unless the asker would then have more. */
+  /** Makes room for a filter: the client with the most filters loses its oldest, unless the asker would then have more. */
   #makeRoom(asker: string): boolean {
     const counts = new Map<string, number>()
     for (const { client } of this.#filters.values())
@@ -203,7 +203,7 @@ export interface FilterContext extends Context {
   readonly filters: Filters
 }
 
-/** web3j drops leading zeros and may change the letter case. */
+/** Reads the id of a filter or a subscription in normal form, because web3j drops leading zeros and may change the letter case. */
 export function readId(value: JsonValue | undefined): string {
   return quantity(readQuantity(value, 'id'))
 }

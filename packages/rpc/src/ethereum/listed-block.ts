@@ -20,15 +20,15 @@ import type { Context } from './context.ts'
 import { baseFeeOf, hasExtension } from './settings.ts'
 
 export const BLOOM_BYTES = 256
-/** Signatures that are recovered without a pause. */
+/** Number of signatures that are recovered without a pause. */
 const SENDERS_AT_ONCE = 128
 
 export interface ListedTransaction {
   readonly transaction: Transaction
   readonly receipt: Receipt
-  /** Among the listed ones. */
+  /** The index of the transaction among the listed transactions of its block. */
   readonly index: number
-  /** In the stored block. */
+  /** The position of the transaction in the stored block. */
   readonly position: number
   readonly gasUsed: bigint
   readonly cumulativeGas: bigint
@@ -38,19 +38,19 @@ export interface ListedTransaction {
 /** What the views of transactions, receipts and logs show of their block. */
 export interface BlockHead {
   readonly header: BlockHeader
-  /** With `0x`. */
+  /** The hash of the block, with `0x`. */
   readonly hash: string
   readonly baseFee: bigint
 }
 
 export interface ListedBlock extends BlockHead {
   readonly transactions: readonly ListedTransaction[]
-  /** By position in the stored block. */
+  /** The listed transactions by their position in the stored block. */
   readonly byPosition: readonly (ListedTransaction | undefined)[]
   readonly gasUsed: bigint
 }
 
-/** Entries end with the block store's cache of decoded blocks. */
+/** The listed form of each decoded block. An entry ends when the block store drops its block from the cache. */
 const listed = new WeakMap<Block, ListedBlock>()
 const blooms = new WeakMap<ListedBlock, Uint8Array>()
 
@@ -64,7 +64,7 @@ export function headOf(
   return { header, hash: to0x(hash), baseFee: baseFeeOf(chain, number) }
 }
 
-/** The block must not be above the height. */
+/** A block as Ethereum's methods list it. Its number must not be above the height of the chain. */
 export function listedBlock(context: Context, number: number): ListedBlock {
   const { chain } = context.group
   const { rules } = context
@@ -99,7 +99,7 @@ export function listedBlock(context: Context, number: number): ListedBlock {
   return result
 }
 
-/** Ethereum's blooms use keccak256, also on a national chain. */
+/** The bloom of a receipt for Ethereum's methods, which uses keccak256 also on a national chain. */
 export function receiptBloom(receipt: Receipt, suite: CryptoSuite): Uint8Array {
   return suite.name === 'standard' ? receipt.logBloom : logBloom(receipt.logs, standardSuite)
 }
@@ -113,7 +113,7 @@ export function blockBloom(block: ListedBlock, suite: CryptoSuite): Uint8Array {
   return bloom
 }
 
-/** A block from the disk has no senders yet. Recovers them with pauses for other work. */
+/** Recovers the senders of a block, with pauses for other work. A block from the disk has none yet. */
 export async function withSenders(
   { suite, signatures, turns }: Context,
   block: ListedBlock,

@@ -38,7 +38,7 @@ const LOG_BYTES = 512
 const BUSY = 'query returned more than there is room for beside other queries'
 const SCAN_MS = 20_000
 const TOPICS_MAX = 4
-/** Addresses, and values of one topic. */
+/** Maximum number of addresses in a filter, and of values for one topic. */
 const CHOICES_MAX = 1000
 
 /** The values that an address or topic may have. An empty set allows all. */
@@ -74,7 +74,7 @@ export class LogCriteria {
     }
   }
 
-  /** The memory of its values. */
+  /** The memory that the addresses and topics take. */
   get bytes(): number {
     const { addresses, topics } = this.pattern
     return VALUE_BYTES * topics.reduce((sum, { size }) => sum + size, addresses.size)
@@ -108,7 +108,7 @@ export class LogCriteria {
     return { logs, bytes }
   }
 
-  /** Unlike in 2.x, a position without a condition also needs a topic. */
+  /** Whether a log matches the criteria. Unlike in 2.x, the log needs a topic even at a position without a condition. */
   #matches(log: LogEntry): boolean {
     return log.topics.length >= this.pattern.topics.length && isMatch(log, this.pattern)
   }
@@ -116,7 +116,7 @@ export class LogCriteria {
 
 interface BlockLogs {
   readonly logs: readonly JsonObject[]
-  /** Of their data. */
+  /** The total size of the data of the logs. */
   readonly bytes: number
 }
 
@@ -134,7 +134,7 @@ export interface FoundLogs {
   readonly limit?: string
 }
 
-/** Memory belongs to the thread, so all its groups have one limit. */
+/** Limits the logs that unfinished searches have collected. Memory belongs to the thread, so all its groups have one limit. */
 const unfinished = new SharedLimit(DATA_BYTES_MAX)
 
 /** Searches whole blocks until a limit is reached, and always the first one. Pauses for other work. */
@@ -238,7 +238,10 @@ function rangeOf({ group: { chain } }: Context, filter: JsonObject): readonly [n
   return [from, to]
 }
 
-/** A client may know the height from a faster node, and would take a shortened range for the whole one. */
+/**
+ * Throws when the chain has not reached a block. A client may know the height from a faster node, and would take a shortened range for the
+ * whole one.
+ */
 function assertReached(chain: BlockStore, block: number): void {
   if (block <= chain.height()) return
   throw invalidParams(

@@ -66,7 +66,7 @@ export class EthereumMethods {
   readonly #own: ReadonlyMap<string, OwnEthereumMethod>
   readonly #filters = new Map<number, Filters>()
   readonly #subscriptions = new WeakMap<PushTarget, Subscriptions>()
-  /** The requests of a batch share one context. */
+  /** The context of each call, so that the requests of a batch share one. */
   readonly #contexts = new WeakMap<Call, FilterContext>()
 
   constructor(parts: Parts) {
@@ -91,7 +91,7 @@ export class EthereumMethods {
     throw unavailable(method, `: set rpc.enable_${method.split('_')[0]}=true in config.ini`)
   }
 
-  /** A group that has failed and will continue keeps `/`: its clients must not see another chain. */
+  /** The group that a URL path selects. A group that has failed and will continue keeps `/`: its clients must not see another chain. */
   groupAt(path: string, { groups }: Pick<RpcCaller, 'groups'>): GroupService {
     const { node } = this.#parts.services
     const named = (GROUP_PATH.exec(path) ?? NUMBER_PATH.exec(path))?.[1] ?? ''

@@ -23,12 +23,12 @@ export function unexpected(value: Given, name: string, expected: string): RpcErr
   return invalidParams(`invalid ${name}: expected ${expected}, got ${shown}`)
 }
 
-/** `undefined` for a missing value and for `null`. */
+/** Reads an optional parameter: `undefined` for a missing value and for `null`. */
 export function optional<T>(read: Reader<T>, value: Given, name: string): T | undefined {
   return value === undefined || value === null ? undefined : read(value, name)
 }
 
-/** `0x` and up to 64 digits, or a JSON integer. */
+/** Reads a quantity: `0x` and up to 64 digits, or a JSON integer. */
 export function readQuantity(value: Given, name: string): bigint {
   if (typeof value === 'string' && /^0x[\da-f]{1,64}$/i.test(value)) return BigInt(value)
   if (typeof value === 'number' && Number.isSafeInteger(value) && value >= 0) return BigInt(value)
@@ -41,33 +41,33 @@ function readDigits(value: Given, name: string, bytes: number): string {
   throw unexpected(value, name, `0x and ${2 * bytes} hexadecimal digits`)
 }
 
-/** `0x` and 40 digits, in any letter case. */
+/** Reads an address: `0x` and 40 digits, in any letter case. */
 export function readAddress(value: Given, name: string): Address {
   return readDigits(value, name, 20)
 }
 
-/** `0x` and 64 digits, in any letter case. */
+/** Reads a hash: `0x` and 64 digits, in any letter case. */
 export function readHash(value: Given, name: string): HashText {
   return readDigits(value, name, 32)
 }
 
-/** `0x` and an even number of digits. */
+/** Reads bytes: `0x` and an even number of digits. */
 export function readBytes(value: Given, name: string): Uint8Array {
   try {
     if (typeof value === 'string' && (value === '' || value.startsWith('0x'))) return fromHex(value)
   } catch {
-    // Reported below, with the name.
+    // The error is thrown below, with the name of the parameter.
   }
   throw unexpected(value, name, '0x and an even number of hexadecimal digits')
 }
 
-/** `true` or `false`. Missing means `false`. */
+/** Reads `true` or `false`. A missing value means `false`. */
 export function readFlag(value: Given, name: string): boolean {
   if (value === undefined || value === null || typeof value === 'boolean') return value === true
   throw unexpected(value, name, 'true or false')
 }
 
-/** A JSON object. */
+/** Reads a parameter that must be a JSON object. */
 export function readObject(value: Given, name: string): JsonObject {
   if (isJsonObject(value)) return value
   throw unexpected(value, name, 'an object')
@@ -85,7 +85,7 @@ export function isHeadTag(value: Given): boolean {
   return value === undefined || value === null || HEAD_TAGS.has(value)
 }
 
-/** A number or a tag. The result may be above the height. */
+/** Reads a block number or a tag such as `latest`. The result may be above the height of the chain. */
 export function readBlockNumber(chain: BlockStore, value: Given, name = 'block'): number {
   if (isHeadTag(value)) return chain.height()
   if (value === 'earliest') return 0
@@ -95,7 +95,7 @@ export function readBlockNumber(chain: BlockStore, value: Given, name = 'block')
   return Number(readQuantity(value, name))
 }
 
-/** A number, tag or hash, also in the object of EIP-1898. `undefined` for an unknown block. */
+/** The number of the block that a parameter names by number, tag or hash, also in the object of EIP-1898. `undefined` for an unknown block. */
 export function findBlock(chain: BlockStore, value: Given): number | undefined {
   const plain = isJsonObject(value) ? (value['blockHash'] ?? value['blockNumber'] ?? value) : value
   const isHash = isJsonObject(value)

@@ -48,7 +48,7 @@ function readPlannedCall(value: JsonValue | undefined, name: string): PlannedCal
   }
 }
 
-/** With empty blocks in the gaps between numbers. */
+/** Reads the blocks of a request, and fills the gaps between their numbers with empty blocks. */
 function readBlocks({ blockStateCalls }: JsonObject, chain: BlockStore, parent: number) {
   const blocks: (Pick<PlannedBlock, 'overrides' | 'calls'> & { readonly header: BlockOverride })[] =
     []
@@ -75,7 +75,7 @@ function readBlocks({ blockStateCalls }: JsonObject, chain: BlockStore, parent: 
   return blocks
 }
 
-/** The first block has the time `startMs`, unless the request names an earlier one. */
+/** Plans the blocks that a request simulates. The first block has the time `startMs`, unless the request names an earlier one. */
 export function planBlocks(
   request: JsonObject,
   chain: BlockStore,

@@ -13,14 +13,14 @@ import { readAddress } from './params.ts'
 import { hasExtension } from './settings.ts'
 import { pendingView } from './views.ts'
 
-/** Transactions in an answer of `txpool_content`. */
+/** Maximum number of transactions in an answer of `txpool_content`. */
 const CONTENT_MAX = 10_000
 
 export function isListedPending({ chain }: GroupService, transaction: Transaction): boolean {
   return !isHeartbeat(transaction) || !hasExtension(chain)
 }
 
-/** Those after a gap in the nonces of their sender are `queued`. */
+/** Splits the pool into `pending` and `queued`. Transactions after a gap in the nonces of their sender are `queued`. */
 function poolParts({ group, suite }: Context, from?: string) {
   const parts = { pending: [] as Transaction[], queued: [] as Transaction[] }
   const next = new Map<string, bigint | undefined>()
@@ -35,7 +35,7 @@ function poolParts({ group, suite }: Context, from?: string) {
   return parts
 }
 
-/** By sender and nonce. Transactions of 2.x stand under their random nonce. */
+/** The transactions of the pool by sender and nonce. Transactions of 2.x stand under their random nonce. */
 function contentOf(context: Context, from?: string) {
   const { suite } = context
   const { pending, queued } = poolParts(context, from)

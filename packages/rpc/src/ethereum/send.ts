@@ -25,7 +25,7 @@ const SYNC_MAX_MS = 60_000
 /** The error of EIP-7966 for a transaction that is still pending. */
 const STILL_PENDING = 4
 
-/** The extension is never switched off, and a read for each transaction would cost as much as decoding it. */
+/** The groups known to have the extension `ethereum`. It is never switched off, and a read for each transaction would cost as much as decoding it. */
 const withExtension = new WeakSet<GroupService>()
 
 function groupWithExtension({ call, groupId }: SubmissionRequest): GroupService {
@@ -66,19 +66,19 @@ const ETHEREUM: SubmissionKind = {
   },
 }
 
-/** Resolves with the hash. */
+/** Submits a raw Ethereum transaction, and resolves with its hash. */
 export function sendRaw(
   call: Call,
   groupId: number,
   [given]: Params,
   onOutcome?: SubmissionRequest['onOutcome'],
 ): Promise<string> {
-  // What is no text gets its error from `readBytes`.
+  // A value that is not a string gets its error from `readBytes`.
   const text = typeof given === 'string' ? given : String(readBytes(given, 'transaction'))
   return call.submit({ kind: ETHEREUM, call, groupId, content: text, onOutcome })
 }
 
-/** EIP-7966: resolves with the receipt. */
+/** Submits a raw Ethereum transaction, and resolves with its receipt (EIP-7966). */
 export async function sendRawAndWait(
   call: Call,
   groupId: number,

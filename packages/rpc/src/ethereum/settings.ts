@@ -13,13 +13,13 @@ import type { BlockStore } from '@bcos-ts/protocol/ports'
 
 const DERIVED_ID_MIN = 2n ** 30n
 
-/** Whether the extension applies to a block; by default to the next one. */
+/** Whether the extension `ethereum` applies to a block; by default to the next one. */
 export function hasExtension(chain: BlockStore, number: number = chain.height() + 1): boolean {
   const setting = chain.systemConfig(ETHEREUM_CHAIN_ID_KEY)
   return setting !== undefined && number > setting.enableNumber
 }
 
-/** Without the extension, a number from 2^30 to 2^31 that depends on the genesis block. */
+/** The chain id for Ethereum's tools. Without the extension `ethereum`, it is a number from 2^30 to 2^31 that depends on the genesis block. */
 export function chainIdOf(chain: BlockStore): bigint {
   const setting = chain.systemConfig(ETHEREUM_CHAIN_ID_KEY)
   if (setting !== undefined) return BigInt(setting.value)

@@ -19,14 +19,14 @@ import { EMPTY_TRIE, headerView, typedMembers, word } from './views.ts'
 
 /** An account with this nonce can send no more (EIP-2681). */
 const NONCE_MAX = 2n ** 64n - 1n
-/** Numbers of execution-apis for transactions that cannot start. */
+/** The error numbers that execution-apis gives to transactions that cannot start. */
 const REFUSALS: Readonly<Record<number, number>> = {
   [Status.outOfGasIntrinsic]: -38_013,
   [Status.notEnoughCash]: -38_014,
   [Status.invalidFormat]: -38_025,
 }
 
-/** `nextMs` is the time of the next real block. */
+/** Answers `eth_simulateV1`. `nextMs` is the time of the next real block. */
 export async function simulateBlocks(
   context: Context,
   [given, tag]: Params,
@@ -58,7 +58,7 @@ export async function simulateBlocks(
   })
 }
 
-/** A transaction that no block would take fails the whole request. */
+/** Throws for a simulated transaction that no block would take, which fails the whole request. */
 function assertValid(
   { header, calls }: PlannedBlock,
   results: readonly SimulatedCall[],
@@ -82,7 +82,7 @@ function assertValid(
   }
 }
 
-/** The calls of a block share the gas limit that the request has given it. */
+/** Throws when the calls of a block together exceed the gas limit that the request has given it. */
 function assertGasFits({ header, calls }: PlannedBlock, results: readonly SimulatedCall[]): void {
   let gasLeft = header.gasLimit
   if (gasLeft === undefined) return
@@ -93,10 +93,10 @@ function assertGasFits({ header, calls }: PlannedBlock, results: readonly Simula
   }
 }
 
-/** Refunds of 2.x can make the gas negative. */
+/** The gas of a simulated call, at least 0. Refunds of 2.x can make it negative. */
 const gasOf = ({ gas }: SimulatedCall): bigint => (BigInt.asIntN(256, gas) < 0n ? 0n : gas)
 
-/** The fields that differ from those of the real parent. */
+/** The header fields of a simulated block that differ from those of the real parent. */
 function headerOf(
   { header, hash, parentHash }: PlannedBlock,
   results: readonly SimulatedCall[],
@@ -126,7 +126,7 @@ function headerOf(
   }
 }
 
-/** With `chainId`, transactions are complete. */
+/** The calls and transactions of a simulated block. With `chainId`, the transactions are complete objects instead of hashes. */
 function contentOf(
   block: PlannedBlock,
   results: readonly SimulatedCall[],

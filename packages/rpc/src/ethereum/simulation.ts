@@ -107,7 +107,7 @@ export function readOverrides(value: Given, name: string): AccountOverride[] {
 const NUMBER_MAX = BigInt(Number.MAX_SAFE_INTEGER)
 const SECONDS_MAX = 2n ** 64n - 1n
 
-/** Takes the names of execution-apis, and the older ones of geth and Besu. `block` is the one whose state is used. */
+/** Reads block overrides, with the names of execution-apis or the older ones of geth and Besu. `block` is the block whose state is used. */
 export function readBlockOverride(value: Given, chain: BlockStore, block: number): BlockOverride {
   const given = optional(readObject, value, 'block overrides')
   if (given === undefined) return {}

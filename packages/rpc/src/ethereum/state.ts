@@ -32,7 +32,7 @@ import { readBlockOverride, readCall, readOverrides } from './simulation.ts'
 import { accessListView, word } from './views.ts'
 
 const IDLE_MS = 2000n
-/** Slots in one request of `eth_getStorageValues`. */
+/** Maximum number of slots in one request of `eth_getStorageValues`. */
 const SLOTS_MAX = 1024
 
 const OF_INSTRUCTIONS: ReadonlySet<number> = new Set([
@@ -61,7 +61,10 @@ function nextTimestampOf({ options, clock, group }: Context): bigint {
   return now > head.timestamp || head.number === 0 ? now : head.timestamp + 1n
 }
 
-/** The clock, once a group makes no more blocks. Otherwise a lock that has ended would stay closed for tools. */
+/**
+ * The time of the clock, for calls in a group that makes no more blocks. With the time of the last block, an expired time lock would stay
+ * closed for tools.
+ */
 function idleTimeOf({ options, clock, group: { chain, sync } }: Context): bigint | undefined {
   const [now, head] = [BigInt(Math.floor(clock.nowMs())), chain.head()]
   const isIdle = head.number === 0 || now - head.timestamp >= IDLE_MS
@@ -70,7 +73,7 @@ function idleTimeOf({ options, clock, group: { chain, sync } }: Context): bigint
     : undefined
 }
 
-/** Parameters: call, block, state overrides, block overrides. `isNext`: it runs as part of the next block. */
+/** Reads a simulation from the parameters: call, block, state overrides, block overrides. With `isNext`, the call runs as part of the next block. */
 export function simulationOf(
   context: Context,
   [given, block, overrides, blockOverrides]: Params,
@@ -96,7 +99,10 @@ export function simulationOf(
   }
 }
 
-/** Without the extension, code of today's compilers fails with a status that names no remedy. */
+/**
+ * The error of a failed call, with a remedy if the code uses a newer instruction. Without the extension `ethereum`, code of today's
+ * compilers fails with a status that names no remedy.
+ */
 async function errorOf(
   context: Context,
   simulation: Simulation,

@@ -29,7 +29,7 @@ interface Position {
   readonly criteria: LogCriteria | undefined
 }
 
-/** Pending transactions come from a filter, because the pool may be on another thread. */
+/** The state of one subscription. Pending transactions come from a filter, because the pool may be on another thread. */
 type Subscription = { readonly filter: JsonValue } | (Position & { readonly release: Release })
 
 export class Subscriptions {
@@ -92,7 +92,7 @@ export class Subscriptions {
     return this.#all.delete(id)
   }
 
-  /** A subscription cannot end silently, so its connection is closed when it must make room. */
+  /** Stores a subscription and charges it to the client. A subscription cannot end silently, so its connection is closed when it must make room. */
   #keep(id: string, position: Position, bytes = 0): void {
     const { registrations, client = '' } = this.#context
     const release = registrations.add(client, {
@@ -111,12 +111,12 @@ export class Subscriptions {
     this.#wake()
   }
 
-  /** An idle group makes confirmations for clients that ask for its height. */
+  /** Asks for the height of the group, because an idle group makes blocks as confirmations only for clients that ask for it. */
   #watchHeight(): void {
     this.#ask('eth_blockNumber', []).catch(() => {})
   }
 
-  /** Rounds take turns, and none runs inside of a commit. */
+  /** Queues a round of notifications. Rounds run one after the other, and never inside of a commit. */
   #wake(): void {
     if (this.#isQueued || this.#all.size === 0) return
     this.#isQueued = true

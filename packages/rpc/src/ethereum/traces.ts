@@ -21,7 +21,7 @@ import {
 } from './params.ts'
 import { inspectorOf, simulationOf } from './state.ts'
 
-/** `timeout` and `reexec` change no trace. Tools send the options of steps with every tracer. */
+/** The accepted options of a trace. `timeout` and `reexec` change no trace. Tools send the options of the step tracer with every tracer. */
 const TRACE_OPTIONS = [
   ['tracer', 'tracerConfig', 'timeout', 'reexec', 'limit'],
   ['disableStack', 'disableStorage', 'enableMemory', 'disableMemory'],
@@ -29,7 +29,7 @@ const TRACE_OPTIONS = [
 ].flat()
 const CALL_OPTIONS = [...TRACE_OPTIONS, 'stateOverrides', 'blockOverrides', 'txIndex']
 
-/** A trace without an option that the client has set would pass for the one that it has asked for. */
+/** Throws for an unknown option that is set. If it were ignored, the client would take the trace for the one that it has asked for. */
 function assertKnown(options: JsonObject, known: readonly string[], subject: string): void {
   for (const [key, value] of Object.entries(options)) {
     if (value === null || value === false || known.includes(key)) continue

@@ -35,7 +35,7 @@ export const EMPTY_TRIE = '0x56e81f171bcc55a6ff8345e692c0f86e5b48e01b996cadc0016
 /** The time of a genesis block without one. */
 const NO_TIME = 2n ** 63n - 1n
 
-/** 32 bytes. */
+/** A number as 32 bytes in hexadecimal text. */
 export function word(value: bigint): string {
   return `0x${value.toString(16).padStart(64, '0')}`
 }
@@ -81,7 +81,7 @@ export function headerView(context: Context, block: BlockListing): JsonObject {
   }
 }
 
-/** `transactions` are hashes or views. */
+/** A block in Ethereum's JSON. `transactions` are hashes or complete views. */
 export function blockView(
   context: Context,
   block: BlockListing,
@@ -114,7 +114,7 @@ function authorizationView({ chainId, address, nonce, yParity, r, s }: Authoriza
   }
 }
 
-/** The members that depend on the type, as they were signed. */
+/** The members of a transaction that depend on its type, as they were signed. */
 export function typedMembers(
   fields: Pick<
     EthereumFields,
@@ -153,7 +153,10 @@ export function typedMembers(
   }
 }
 
-/** A new object, to which the caller adds the place. A block has thousands, and a spread would cost more than their members. */
+/**
+ * A transaction in Ethereum's JSON, as a new object to which the caller adds its place in the chain. A block has thousands, and a spread
+ * would cost more than their members.
+ */
 function transactionView(
   transaction: Transaction,
   suite: CryptoSuite,

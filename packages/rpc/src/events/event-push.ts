@@ -41,11 +41,11 @@ export interface EventSubscriber {
   /** The name of the client, whose budget pays for the filters. */
   readonly name: string
   readonly isOpen: boolean
-  /** Too many sent events are unread, so its filters pause. */
+  /** Whether the client has too many unread events, so that its filters pause. */
   readonly isFull: boolean
-  /** It has used up its rate, so its filters pause until {@link EventPush.resume} finds it otherwise. */
+  /** Whether the client has used up its rate. Its filters then pause until {@link EventPush.resume} finds that the rate has recovered. */
   readonly isOverRate: boolean
-  /** Whether it may access this group at present. */
+  /** Whether the client may access this group at present. */
   mayRead(groupId: number): boolean
   push(text: string, groupId: number): void
 }
@@ -64,14 +64,14 @@ interface ActiveFilter {
   readonly subscriber: EventSubscriber
   readonly pattern: LogPattern
   readonly guide: LogGuide
-  /** 0 for a filter that has begun with the latest block. */
+  /** The first block of the filter; 0 for a filter that has begun with the latest block. */
   readonly fromBlock: number
   readonly toBlock: number
   readonly release: Release
   nextBlock: number
-  /** The client has logs of blocks before this one only. */
+  /** The number after that of the last block whose logs were sent to the client. */
   sentBefore?: number
-  /** Its next block is being loaded, or the index is being asked. */
+  /** Whether the filter waits while its next block is loaded, or while the index is asked. */
   isWaiting?: boolean
 }
 
@@ -82,9 +82,9 @@ interface RunningGroup {
 
 interface Watch {
   readonly groupId: number
-  /** Absent while the group is stopped. */
+  /** The chain of the group. Absent while the group is stopped. */
   chain: BlockStore | undefined
-  /** In the order of service. A filter moves to the end after its step. */
+  /** The filters of the group, in the order in which they are served. A filter moves to the end after its step. */
   readonly filters: Set<ActiveFilter>
   stop: () => void
   cancelPass: (() => void) | undefined
@@ -146,7 +146,7 @@ export class EventPush {
     this.#removeWhere((filter) => filter.subscriber === subscriber)
   }
 
-  /** A group has started with this chain, or has stopped. Its filters pause in between. */
+  /** Sets the chain of a group that has started, or `undefined` when it has stopped. Its filters pause in between. */
   follow(groupId: number, chain: BlockStore | undefined): void {
     const watch = this.#watches.get(groupId)
     if (watch === undefined || watch.chain === chain) return
@@ -179,7 +179,7 @@ export class EventPush {
     for (const watch of this.#watches.values()) this.#close(watch)
   }
 
-  /** `latest` as first block means the latest existing block (protocol/pushes §3). */
+  /** The range of blocks that a filter searches. `latest` as first block means the latest existing block (protocol/pushes §3). */
   #rangeOf(
     { fromBlock, toBlock, groupId }: EventRequest,
     height: number,
@@ -354,7 +354,7 @@ function hasWork(watch: Watch, height: number): boolean {
   return waiting(watch, height).some(({ isFull }) => !isFull)
 }
 
-/** Whether a client must read first. */
+/** Whether the search is held up by a client that must first read its events. */
 function isHeldUp(watch: Watch, height: number): boolean {
   return waiting(watch, height).some(({ isFull }) => isFull)
 }

@@ -19,12 +19,12 @@ const TOPICS_MAX = 4
 const VALUES_MAX = 10_000
 
 export interface EventRequest {
-  /** Chosen by the application. */
+  /** The id of the filter, chosen by the application. */
   readonly filterId: string
   readonly groupId: number
-  /** `undefined` is the latest block. */
+  /** The first block to search; `undefined` for the latest block. */
   readonly fromBlock: number | undefined
-  /** `undefined` is without end. */
+  /** The last block to search; `undefined` for a filter without end. */
   readonly toBlock: number | undefined
   readonly pattern: LogPattern
 }
@@ -52,7 +52,7 @@ export function parseEventRequest(text: string): EventRequest | undefined {
   }
 }
 
-/** Decimal or hexadecimal text, or a number. Empty text and `latest` are `undefined`. */
+/** Parses a block number: decimal or hexadecimal text, or a number. Empty text and `latest` give `undefined`. */
 function parseNumber(value: JsonValue | undefined): number | undefined {
   if (value === undefined || value === 'latest') return undefined
   if (typeof value !== 'string' && typeof value !== 'number')

@@ -7,15 +7,15 @@ import { InvariantViolation, LruMap } from '@bcos-ts/common/internal'
 import type { LogPattern, ReceiptPlace } from '@bcos-ts/protocol/internal'
 import type { GroupService } from '@bcos-ts/protocol/ports'
 
-/** So many of the latest blocks are usually in memory, and may not be in the index yet. */
+/** Number of latest blocks for which the index is not asked. They are usually in memory, and may not be in the index yet. */
 const RECENT_BLOCKS = 3
-/** After an answer for fewer blocks than this, the index is behind or the logs are frequent. */
+/** Minimum number of blocks in a useful answer of the index. With fewer, the index is behind or the logs are frequent. */
 const USEFUL_BLOCKS = 8
-/** The search then reads so many blocks before it asks again. */
+/** Number of blocks that a search reads without the index after an answer that was not useful, before it asks again. */
 const UNGUIDED_BLOCKS = 64
-/** One receipt from the parts of a block costs as much as so many of a whole block. */
+/** The cost of reading one receipt from the parts of a block, in receipts of a block that is read whole. */
 const PART_COST = 16
-/** For all searches together: about 10 MB. */
+/** Maximum number of receipts in the cached answers of the index, for all searches together: about 10 MB. */
 const KEPT_RECEIPTS = 65_536
 
 type IndexedGroup = Pick<GroupService, 'chain' | 'locateLogs'>
@@ -24,7 +24,7 @@ type IndexedGroup = Pick<GroupService, 'chain' | 'locateLogs'>
 interface Answer {
   readonly from: number
   readonly to: number
-  /** Those that the search has not passed, the next one last. */
+  /** The matching receipts that the search has not passed yet, in reverse order. */
   readonly receipts: ReceiptPlace[]
   readonly weight: number
 }
@@ -32,11 +32,11 @@ interface Answer {
 /** The last answer of each search. A node can have thousands of filters, so a search may lose its answer, and asks again. */
 const answers = new LruMap<symbol, Answer>(KEPT_RECEIPTS, ({ weight }) => weight)
 
-/** One search, whose blocks ascend. */
+/** Guides one search for logs through ascending blocks, with the help of the index. */
 export class LogGuide {
   readonly #pattern: LogPattern
   readonly #key = Symbol('search')
-  /** The last block of the last answer. */
+  /** The last block that the latest answer of the index covers. */
   #knownTo = -1
   #askAt: number
 
@@ -58,7 +58,7 @@ export class LogGuide {
 
   async #ask(group: IndexedGroup, from: number, to: number): Promise<void> {
     const found = await group.locateLogs?.(this.#pattern, from, to).catch((error: unknown) => {
-      // The blocks have the same logs, and the status of the index reports its problem.
+      // A failure of the index is ignored: the blocks have the same logs, and the status of the index reports its problem.
       if (error instanceof InvariantViolation) throw error
     })
     const last = (this.#knownTo = Math.max(found?.lastBlock ?? -1, from - 1))

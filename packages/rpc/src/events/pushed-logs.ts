@@ -13,7 +13,7 @@ import { areFew } from './log-guide.ts'
 
 type Items = Pick<BlockParts, 'count' | 'transaction' | 'receipt'>
 
-/** `places` are those of the matching receipts, if the index has told them. Throws when the block cannot be read. */
+/** The matching logs of a block. `places` are those of the matching receipts, if the index has named them. Throws when the block cannot be read. */
 export function pushedLogs(
   chain: BlockStore,
   number: number,

@@ -55,7 +55,7 @@ export function blockAt(
   return { block, hash }
 }
 
-/** The same for single transactions and receipts. */
+/** The parts of an existing block, for reading single transactions and receipts, with the hash of the block. */
 export function partsAt(
   chain: BlockStore,
   number: number,

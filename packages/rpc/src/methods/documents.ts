@@ -45,7 +45,7 @@ function pieceOf(text: string): Uint8Array {
   return parseBytes(text)
 }
 
-/** Says nothing about content, so it is an ordinary reading method. */
+/** The method that reports the copies of documents. It says nothing about their content, so it is an ordinary reading method. */
 export const getDocumentCopies: Method = implement(
   declared.getDocumentCopies,
   (call, [groupId, list]) =>

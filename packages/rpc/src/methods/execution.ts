@@ -14,7 +14,7 @@ import { quantity } from '../views/format.ts'
 import { implement } from './added.ts'
 import { OF_2X, pusherOf, refusalError } from './submission.ts'
 
-/** A member as text. Numbers are converted. */
+/** A member of a request as text. Numbers are converted. */
 function textOf(value: JsonValue | undefined, name: string): string {
   if (value === undefined || value === null) return ''
   if (typeof value === 'string') return value
@@ -74,7 +74,7 @@ const sending = (withProofs: boolean): Method =>
 export const sendRawTransaction: Method = sending(false)
 export const sendRawTransactionAndGetProof: Method = sending(true)
 
-/** Less than the time limit of clients. */
+/** How long `sendRawTransactionAndHold` waits for other nodes to have the transaction. It is less than the time limit of clients. */
 const HELD_MS = 8000
 
 /** Answers with the hash when enough nodes have the transaction, also for a repeated one. A refusal ends the wait. */

@@ -21,9 +21,9 @@ import { rowView } from './tables.ts'
 
 const ROWS_MAX = 2000
 const ANSWER_LENGTH_MAX = 4_194_304
-/** Characters of a search. Each row is compared with all of them. */
+/** Maximum number of characters of a search. Each row is compared with all of them. */
 const SEARCH_LENGTH_MAX = 4096
-/** Characters that are compared without a pause. Consensus shares this thread. */
+/** Number of characters that are compared without a pause. Consensus shares this thread. */
 const WORK_AT_ONCE = 500_000
 
 type RowSearch = Omit<declared.Shaped<typeof declared.ROW_SEARCH>, 'comparisons'> & {
@@ -82,7 +82,10 @@ async function findRows(
   return found
 }
 
-/** The client tests a misread row again, and so gets the error with its explanation. */
+/**
+ * Whether a row matches, or `misread` when a comparison is invalid for its values. The client tests a misread row again, and so gets the
+ * error with its explanation.
+ */
 function verdictOf(
   test: ReturnType<typeof rowTest>,
   valueOf: (field: string) => string | undefined,

@@ -16,7 +16,7 @@ import { assertSince22, type Call, type Method, method } from '../method.ts'
 import { quantity } from '../views/format.ts'
 
 const NODE_ID_BYTES = 64
-/** Errors on old chains always contain this method name. */
+/** The method name in the error of chains older than 2.2, whichever method of group management was called. */
 const NAMED_METHOD = 'stopGroup'
 const TIMESTAMP_MAX = 2n ** 63n - 1n
 
@@ -63,7 +63,7 @@ export const stopGroup: Method = groupAction((groups, id) => groups.stopGroup(id
 export const removeGroup: Method = groupAction((groups, id) => groups.removeGroup(id))
 export const recoverGroup: Method = groupAction((groups, id) => groups.recoverGroup(id))
 
-/** Available also when management is disabled. */
+/** Answers with the status of a group, also when management is disabled. */
 export const queryGroupStatus: Method = method(['i'], async (call, [groupId]) => {
   assertSince22(call, NAMED_METHOD)
   if (!isGroupId(groupId)) {

@@ -19,10 +19,13 @@ import * as tables from './tables.ts'
 import { getTransactionTrace } from './trace.ts'
 import * as transactions from './transactions.ts'
 
-/** A row of the table. */
+/** An entry in the table of the built-in methods of 2.x. */
 export type BuiltInMethod = Declaration &
   RoutedMethod & {
-    /** The web console passes a method by its `access`. `none`: it does not pass it. `upload`: only for those who may send documents. */
+    /**
+     * An exception for the web console, which otherwise passes a method on by its `access`. `none`: never passed. `upload`: only for those
+     * who may send documents.
+     */
     readonly web?: 'none' | 'upload'
   }
 

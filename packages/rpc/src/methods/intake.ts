@@ -15,16 +15,16 @@ import type { GroupService, GroupSubmission, ImportResult } from '@bcos-ts/proto
 import { rawOf, type RpcServices, type SubmissionRequest } from '../method.ts'
 
 /**
- * Signatures that a thread recovers without a pause: a few milliseconds. The clients of one slice can send their next
+ * Maximum number of signatures that a thread recovers without a pause: a few milliseconds. The clients of one slice can send their next
  * requests while another thread still works on the following slices.
  */
 const SLICE_MAX = 128
-/** Slices of one turn while other threads verify signatures. Otherwise a turn has one. */
+/** Maximum number of slices in one turn of the event loop while other threads verify signatures. Otherwise a turn has one slice. */
 const SHARED_SLICES_MAX = 4
-/** A turn takes no further transaction after this many digits. */
+/** The number of hexadecimal digits after which a turn of the event loop takes no further transaction. */
 const DIGITS_MAX = 1_000_000
 
-/** Learns whether the pool has taken a transaction. */
+/** A listener that is told whether the pool has taken a transaction. */
 export interface IntakeListener {
   resolve(transaction: Transaction): void
   reject(error: unknown): void
@@ -42,7 +42,7 @@ interface Checked extends GroupSubmission {
 /** Prepares a few slices of transactions in each turn of the event loop. They enter the pools in the order of arrival. */
 export class Intake {
   readonly #services: RpcServices
-  /** The last slice, until its turn has come. */
+  /** The last slice of transactions, which takes further ones until its turn has come. */
   #open: Waiting[] | undefined
   #turnSlices = 0
   #turnDigits = 0
@@ -58,13 +58,13 @@ export class Intake {
     return this.#passed
   }
 
-  /** Resolves with the hash for the answer. */
+  /** Passes a transaction to its pool, and resolves with its hash for the answer. */
   readonly submit = (request: SubmissionRequest): Promise<string> =>
     new Promise((resolve, reject) =>
       this.add(request, { resolve: ({ hashText }) => resolve(`0x${hashText}`), reject }),
     )
 
-  /** Throws for a missing group, which therefore costs no signature. */
+  /** Queues a transaction. Throws at once for a missing group, so that no signature is verified for it. */
   add(request: SubmissionRequest, listener: IntakeListener): void {
     const { kind, content } = request
     kind.groupOf(request)
@@ -111,7 +111,7 @@ export class Intake {
 
 const NO_BYTES = new Uint8Array(0)
 
-/** An invalid text gets its error from `check`, like an invalid transaction. */
+/** The bytes of a submitted transaction; none for an invalid text, which gets its error from `check`, like an invalid transaction. */
 function bytesOf(request: SubmissionRequest): Uint8Array {
   try {
     return rawOf(request)
@@ -133,7 +133,7 @@ function decoded(
   }
 }
 
-/** Each group gets its transactions together. */
+/** Passes the transactions of a slice to their pools, those of each group together. */
 function pass(slice: readonly Waiting[], transactions: readonly (Transaction | undefined)[]): void {
   const byGroup = new Map<GroupService, Checked[]>()
   for (let i = 0; i < slice.length; i++) {

@@ -6,7 +6,7 @@ import type { JsonObject } from '@bcos-ts/protocol/internal/json'
 import type { PeerInfo } from '@bcos-ts/protocol/ports'
 import { freeMethod, isReadable, method, type Method, type RpcCaller } from '../method.ts'
 
-/** Topics name groups, so a caller with limited groups sees none. */
+/** A peer in the JSON of 2.x. Topics name groups, so a caller with limited groups sees no topics. */
 function peerView(
   { agency, endpoint, nodeId, nodeName, topics }: PeerInfo,
   { groups }: RpcCaller,

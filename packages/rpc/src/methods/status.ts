@@ -92,7 +92,7 @@ function sealerView(sealer: SealerProgress): Progress['sealers'][number] {
   }
 }
 
-/** Consensus is then inactive, whatever its engine. */
+/** The progress of a group that has halted at a difference in execution. Consensus is then inactive, whatever its engine. */
 function haltedView(call: Call, group: GroupService, difference: ExecutionDifference): Progress {
   const { height, expectedHash, file, row, receipt } = difference
   const places = [

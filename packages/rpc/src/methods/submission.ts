@@ -30,7 +30,7 @@ import { receiptText } from '../views/receipt-bytes.ts'
 import { receiptView, refusalView } from '../views/receipt.ts'
 import { assertTimeUnitsFit } from './time-units.ts'
 
-/** A refusal of the pool is thrown, or pushed as a receipt where refusals come later. */
+/** How a transaction of 2.x is submitted. A refusal of the pool is thrown, or pushed as a receipt to a caller whose refusals come `later`. */
 export const OF_2X: SubmissionKind = {
   // Where refusals come later, the pool refuses for a node that is no member.
   groupOf: ({ call, groupId }) =>
@@ -71,7 +71,10 @@ function assertSigned(transaction: Transaction, { suite }: Call): void {
   }
 }
 
-/** The function stays in the pool with its transaction, so it does not keep the text of the request. */
+/**
+ * The function that pushes the receipt of a transaction to its caller. It stays in the pool with the transaction, so it does not keep the
+ * text of the request.
+ */
 export function pusherOf(call: Call, withProofs: boolean): SubmissionRequest['onOutcome'] {
   return call.caller.onReceipt && ((outcome) => push(call, outcome, withProofs))
 }
@@ -102,7 +105,7 @@ export function minedOf(
   return { transaction, receipt, sender, blockNumber: block.header.number, blockHash, index }
 }
 
-/** Has the text that clients search for (protocol/transactions §5). */
+/** The error for a transaction that the pool has refused, with the text that clients search for (protocol/transactions §5). */
 export function refusalError({ reason }: ImportResult, transaction: Transaction): RpcError {
   if (reason === 'NodeIsSyncing') return new RpcError('RPC_INTERNAL', `ImportResult::${reason}`)
   const limit = reason === 'BlockLimitCheckFailed' ? `, txBlockLimit=${transaction.blockLimit}` : ''

@@ -11,7 +11,7 @@ import { memberGroupOf, type Method } from '../method.ts'
 import { implement } from './added.ts'
 
 const COUNT_MAX = 1000
-/** Keys that one request reads. Those of removed rows take time too. */
+/** Maximum number of keys that one request reads. Keys of removed rows count too, because they take time. */
 const KEYS_MAX = 20_000
 const POSITION = /^(\d{1,9}):(.*)$/s
 

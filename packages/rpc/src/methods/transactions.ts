@@ -65,9 +65,9 @@ export const getTransactionByBlockNumberAndIndex: Method = method(
 export const getTransactionReceipt: Method = method(['i', 's'], (call, [groupId, hash]) => {
   const mined = memberGroupOf(call, groupId).chain.receipt(parseHash(hash))
   if (mined !== undefined) return receiptView(mined)
-  // A former member cannot know that there is none.
+  // A former member of the group cannot know that no receipt exists.
   const { pool } = activeGroupOf(call, groupId)
-  // Clients without pushed receipts have no other way to learn it.
+  // Clients without pushed receipts have no other way to learn that their transaction was refused for its work.
   const refusal = pool.workRefusalOf(parseHash(hash))
   if (refusal !== undefined && refusal.isUndecided !== true)
     throw new RpcError('RPC_INTERNAL', refusal.reason)
@@ -117,7 +117,10 @@ interface Range {
   readonly isCompressed: boolean
 }
 
-/** A client that reads a whole block mostly asks for its transactions too, so that block is decoded once for both. */
+/**
+ * The share of a block's receipts above which the whole block is decoded. A client that reads a whole block mostly asks for its
+ * transactions too, so the block is decoded once for both.
+ */
 const WHOLE_BLOCK_SHARE = 0.5
 
 function batchReceipts(

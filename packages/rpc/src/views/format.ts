@@ -6,7 +6,7 @@ import { to0x } from '@bcos-ts/common'
 import type { Address, LogEntry } from '@bcos-ts/protocol'
 import type { JsonObject } from '@bcos-ts/protocol/internal/json'
 
-/** `0x` and the minimum number of digits. */
+/** A number as a quantity: `0x` and the minimum number of hexadecimal digits. */
 export function quantity(value: number | bigint): string {
   return `0x${value.toString(16)}`
 }

@@ -9,13 +9,13 @@ import { quoteJson } from '@bcos-ts/protocol/internal/json'
 import type { MinedReceipt } from '@bcos-ts/protocol/internal/ports'
 import { TextWriter } from './text-writer.ts'
 
-/** Everything but input, output and logs is shorter. */
+/** An upper bound for the text of a receipt without its input, output and logs. */
 const FIXED_BYTES_MAX = 2048
-/** A log without its data and topics is shorter, and so is the text around a topic. */
+/** An upper bound for the text of a log without its data and topics, and for the text of each topic. */
 const LOG_BYTES_MAX = 192
 const SHARED_OUTPUT_MAX = 256
 
-/** The end of the previous value, and the beginning of a member. */
+/** The bytes that end the previous value and begin a member of a JSON object. */
 const member = (name: string, before = '",', after = '"0x'): Uint8Array =>
   utf8(`${before}\n   "${name}" : ${after}`)
 
@@ -47,7 +47,7 @@ const InLog = {
   end: utf8(']\n      }'),
 }
 
-/** {@link writeReceiptText} needs no more room. */
+/** An upper bound for the bytes that {@link writeReceiptText} writes for a receipt. */
 export function receiptBytesMax({ transaction, receipt }: MinedReceipt): number {
   const inputBytes = transaction.dataEnd - transaction.dataStart
   let most = FIXED_BYTES_MAX + 2 * (inputBytes + receipt.output.length)
@@ -92,10 +92,10 @@ class SharedPart {
     this.#isSame = isSame
   }
 
-  /** Valid until the next call. */
+  /** The text of this part for a receipt. The bytes are valid until the next call. */
   textOf(mined: MinedReceipt): Uint8Array {
     const last = this.#last
-    // Neighbours share their arrays, and are compared without reading them.
+    // Neighbouring receipts share their arrays, so they are compared without reading the bytes.
     this.#last = mined
     if (last !== undefined && this.#isSame(last, mined)) return this.#text
     const out = this.#out
@@ -121,7 +121,7 @@ const head = new SharedPart(
     a.receipt.contractAddress === b.receipt.contractAddress,
 )
 
-/** Only for receipts without logs. */
+/** The shared text with the bloom and the output of a receipt. Only for receipts without logs. */
 const result = new SharedPart(
   writeResult,
   ({ receipt: a }, { receipt: b }) =>
@@ -161,7 +161,7 @@ function writeLogs(out: TextWriter, logs: readonly LogEntry[]): void {
   out.ascii(logs.length === 0 ? '[]' : '\n   ]')
 }
 
-/** Only a single topic fits on one line. */
+/** Writes the topics of a log: a single topic on the line of its list, and several on a line each. */
 function writeTopics(out: TextWriter, topics: readonly Uint8Array[]): void {
   if (topics.length === 1) {
     out.ascii(' "0x')

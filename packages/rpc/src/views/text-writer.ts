@@ -47,7 +47,7 @@ export class TextWriter {
     this.at += 2 * (end - start)
   }
 
-  /** Hexadecimal, without leading zeros. */
+  /** Writes a number in hexadecimal digits, without leading zeros. */
   quantity(value: number | bigint): void {
     const small = Number(value)
     if (small > 0xffff_ffff) return this.ascii(value.toString(16))
