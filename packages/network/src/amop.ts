@@ -91,7 +91,7 @@ export class P2pAmop implements Amop {
     if (session !== undefined) this.#parts.topics.setVerified(session, topic, isGood)
   }
 
-  /** A private topic of a neighbour must be verified first. */
+  /** Asks the clients of this node to verify a private topic of a neighbour, which must happen before messages are sent to it. */
   challenge(request: TopicCertificateRequest): void {
     this.#local?.requestCertificate(request)
   }

@@ -9,7 +9,10 @@ import type { Connection, ConnectionHandler, PeerIdentity, Transport } from './t
 
 type OnFailure = ((error: Error) => void) | undefined
 
-/** Without `onFailure`, the exceptions of the host's own handlers are thrown. */
+/**
+ * Wraps a transport so that its failures end only one attempt or connection. Exceptions of the host's own handlers go to `onFailure`, and
+ * are thrown without it.
+ */
 export function containedTransport(transport: Transport, onFailure: OnFailure): Transport {
   const connect = async (remote: string, open: () => Promise<Connection>): Promise<Connection> => {
     try {
@@ -110,7 +113,7 @@ class ContainedConnection implements Connection {
     if (!this.#hasFailed) void this.#endSoon(`the transport has failed: ${messageOf(error)}`)
   }
 
-  /** The host hears of the end only after its present call, as with a socket. */
+  /** Ends a failed connection in a microtask, so that the host hears of the end only after its present call, as with a socket. */
   async #endSoon(reason: string): Promise<void> {
     this.#hasFailed = true
     await Promise.resolve()

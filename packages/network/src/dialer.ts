@@ -10,12 +10,12 @@ import type { NodeId } from '@bcos-ts/protocol'
 import { parseEndpoint } from './endpoint.ts'
 import type { Connection, Transport } from './transport.ts'
 
-/** Waits before the next attempts. Afterwards {@link CHECK_MS} (protocol/p2p §4). */
+/** The waits before the first attempts to dial a peer again. Later attempts wait {@link CHECK_MS} (protocol/p2p §4). */
 const QUICK_RETRY_MS: readonly number[] = [200, 300, 500, 1000, 2000, 4000]
 const CHECK_MS = 10_000
 /** Varies every wait by up to a fifth, so that two nodes do not dial at the same time repeatedly. */
 const JITTER = 0.2
-/** After a session of this length, the short waits apply again. */
+/** Minimum length of a session after which its peer is dialled again with the short waits. */
 const GOOD_SESSION_MS = 10_000
 
 export interface DialerComponents {
@@ -52,7 +52,7 @@ export class Dialer {
     return [...this.#targets.keys()]
   }
 
-  /** Throws `NETWORK_INVALID_ENDPOINT` without any change. */
+  /** Sets the addresses to keep connected. For an invalid address, throws `NETWORK_INVALID_ENDPOINT` and changes nothing. */
   configure(endpoints: readonly string[]): void {
     for (const endpoint of endpoints) parseEndpoint(endpoint)
     const former = this.#targets
@@ -75,7 +75,7 @@ export class Dialer {
     for (const target of this.#targets.values()) target.cancel()
   }
 
-  /** A peer has disconnected. Retries soon if it is configured. */
+  /** Handles the disconnect of a peer: dials it again soon if its address is configured. */
   onDisconnected(nodeId: NodeId): void {
     const nowMs = this.#parts.clock.nowMs()
     for (const target of this.#targets.values()) {

@@ -17,12 +17,12 @@ export interface FlowLimits {
 export interface FlowControl {
   /** Sets the limits of a group when it opens. Replaces earlier ones. */
   configure(groupId: number, config: FlowLimits): void
-  /** Client requests to the node, and to one group. */
+  /** The limiters for client requests to the node, and to one group. */
   readonly requests: RateLimiter | undefined
   requestsOf(groupId: number): RateLimiter | undefined
-  /** Outgoing bytes of the node. */
+  /** The limiter for the outgoing bytes of the node. */
   readonly bandwidth: RateLimiter | undefined
-  /** Bytes of consensus messages, which count but are never delayed. */
+  /** The limiters that count the bytes of a group's consensus messages, which are never delayed. */
   outgoingOf(groupId: number): readonly RateLimiter[]
   /** Whether this number of bytes may be sent now, such as the estimated compressed size of a block. */
   mayServe(groupId: number, bytes: number): boolean

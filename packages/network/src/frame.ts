@@ -9,15 +9,15 @@ import { FRAME_BYTES_MAX } from '@bcos-ts/protocol/internal'
 import { InvalidFrameError } from './errors.ts'
 import { snappyCompress, snappyUncompress } from './snappy.ts'
 
-/** What precedes the payload of every P2P frame. */
+/** Size of the header that precedes the payload of every P2P frame. */
 export const FRAME_HEADER_BYTES = 16
-/** Larger payloads are compressed. */
+/** The size above which a payload is compressed. */
 const COMPRESS_ABOVE_BYTES = 1024
 const COMPRESSED_FLAG = 0x8000
 
 /** One message between nodes, with its payload uncompressed. */
 export interface P2pFrame {
-  /** Positive for requests. A response has the negated id of its request. */
+  /** The protocol id, which selects the handler. It is positive for requests, and a response has the negated id of its request. */
   readonly protocolId: number
   readonly packetType: number
   /** Matches a response to its request; 0 where no response is expected. Unsigned, 32 bits. */
@@ -63,7 +63,7 @@ export class FrameDecoder {
     this.#frameBytesMax = frameBytesMax
   }
 
-  /** The caller may use the memory of the piece again. */
+  /** Adds a copy of received bytes, so the caller may use the memory of the piece again. */
   push(piece: Uint8Array): void {
     this.adopt(copyOfArgument(piece, 'piece'))
   }

@@ -37,13 +37,16 @@ import { Tunnels } from './tunnel/tunnels.ts'
 const HEARTBEAT_MS = 5000
 const REPORT_MS = 10_000
 /**
- * A connection can break without notice to either node. After this time both kinds of nodes have missed four
- * heartbeats. C++ nodes wait 60 s (protocol/p2p §4), during which a split group would not make progress.
+ * The time without traffic after which a session is closed, because a connection can break without notice to either node. By then both
+ * kinds of nodes have missed four heartbeats. C++ nodes wait 60 s (protocol/p2p §4), during which a split group would not make progress.
  */
 const SESSION_IDLE_MS = 20_000
-/** A missed heartbeat. A peer that connects again after that time has lost its old session. */
+/** The silence after which a session has missed a heartbeat. A peer that connects again after that time has lost its old session. */
 const SESSION_DOUBTFUL_MS = 7000
-/** The time is read at every heartbeat. A larger step means that the clock was changed or the process was suspended. */
+/**
+ * Largest step of the clock that counts as elapsed time. The time is read at every heartbeat, so a larger step means that the clock was
+ * changed or the process was suspended.
+ */
 const LEAP_MAX_MS = 2 * HEARTBEAT_MS
 const SEND_QUEUE_BYTES_MAX = 134_217_728
 const FIRST_SEQ = 1
@@ -108,7 +111,7 @@ export class P2pHost implements P2pNetwork {
   #endpoint = ''
   #starting: Promise<void> | undefined
 
-  /** Throws `NETWORK_INVALID_ENDPOINT` or `NETWORK_INVALID_NODE_ID`. */
+  /** Throws `NETWORK_INVALID_ENDPOINT` for an invalid address of a peer, and `NETWORK_INVALID_NODE_ID` for an invalid entry of a list. */
   constructor(init: P2pInit, components: P2pComponents) {
     // A change of the system clock must not close sessions or keep dead ones.
     const clock = new SteadyClock(components.clock, { leapMaxMs: LEAP_MAX_MS })
@@ -157,7 +160,7 @@ export class P2pHost implements P2pNetwork {
     return this.#endpoint
   }
 
-  /** A second call waits for the first one, and has no other effect. A stopped host cannot start again. */
+  /** Starts to listen and to dial. A second call waits for the first one, and has no other effect. A stopped host cannot start again. */
   start(): Promise<void> {
     this.#starting ??= this.#start().catch((error: unknown) => {
       this.#starting = undefined
@@ -181,7 +184,7 @@ export class P2pHost implements P2pNetwork {
   }
 
   async stop(): Promise<void> {
-    // A start that is under way would otherwise listen and dial after the stop.
+    // Waits for a start that is under way, which would otherwise listen and dial after the stop.
     if (this.#starting !== undefined && this.#stops.length === 0)
       await this.#starting.catch(() => {})
     this.#starting = undefined
@@ -220,7 +223,7 @@ export class P2pHost implements P2pNetwork {
     }
   }
 
-  /** A protocol id has one handler. Those of `protocolIdOf` with a module id from 1024 to 65535 are free for programs. */
+  /** Registers the only handler of a protocol id. The ids of `protocolIdOf` with a module id from 1024 to 65535 are free for programs. */
   register(protocolId: number, handler: (message: P2pMessage, from: NodeId) => void): () => void {
     return this.#router.register(protocolId, (frame, session) =>
       handler(frame, session.peer.nodeId),
@@ -257,7 +260,7 @@ export class P2pHost implements P2pNetwork {
   }
 
   /**
-   * Replaces both lists and closes sessions that they do not allow. Throws `NETWORK_INVALID_NODE_ID` for an invalid
+   * Replaces the allow list and the deny list, and closes sessions that they do not allow. Throws `NETWORK_INVALID_NODE_ID` for an invalid
    * entry, without any change.
    */
   setLists(lists: NodeIdLists): void {
@@ -362,7 +365,10 @@ export class P2pHost implements P2pNetwork {
     return session
   }
 
-  /** A peer that was killed without closing its connection returns. Its old session must not block the new one. */
+  /**
+   * Closes the silent session of a peer that connects again. The peer may have been killed without closing it, and it must not block the
+   * new session.
+   */
   #giveUpDoubtful(nodeId: NodeId): void {
     const current = this.#table.get(nodeId)
     if (current === undefined || current.silentMs < SESSION_DOUBTFUL_MS) return

@@ -4,7 +4,7 @@ import { InvalidNodeIdError } from './errors.ts'
 
 const NODE_ID_BYTES = 64
 
-/** Node ids of 128 hex digits, in either case. */
+/** The allow list and the deny list of a node. Entries are node ids of 128 hex digits, in either case. */
 export interface NodeIdLists {
   /** Allowed nodes. Empty: every node with a valid certificate. */
   readonly allowed?: readonly string[]
@@ -17,7 +17,7 @@ export class NodeLists {
   #denied: ReadonlySet<NodeId> = new Set()
   #allowed: ReadonlySet<NodeId> = new Set()
 
-  /** Throws {@link InvalidNodeIdError}. */
+  /** Throws {@link InvalidNodeIdError} for an entry that is not a node id. */
   constructor(lists: NodeIdLists) {
     this.replace(lists)
   }
@@ -27,7 +27,7 @@ export class NodeLists {
     return this.#allowed.size === 0 || this.#allowed.has(nodeId)
   }
 
-  /** Throws {@link InvalidNodeIdError} for an invalid entry and then keeps both lists. */
+  /** Replaces the allow list and the deny list. For an invalid entry, throws {@link InvalidNodeIdError} and keeps both lists. */
   replace({ allowed = [], denied = [] }: NodeIdLists): void {
     const next = { allowed: readIds(allowed), denied: readIds(denied) }
     this.#allowed = next.allowed

@@ -4,7 +4,7 @@ import type { Session } from './session.ts'
 
 /** Two connections between the same nodes within this time were dialled by both at once. */
 const SIMULTANEOUS_MS = 5000
-/** How long both connections are kept, and how long the dropped one is then still read. */
+/** How long two simultaneous connections to a peer are both kept, and how long the dropped one is then still read. */
 const SETTLE_MS = 2000
 const DUPLICATE = 'duplicate session'
 
@@ -38,7 +38,7 @@ export class PeerTable {
     return this.#peers.has(nodeId)
   }
 
-  /** The active session. */
+  /** The active session of a peer. */
   get(nodeId: NodeId): Session | undefined {
     return this.#peers.get(nodeId)?.primary
   }
@@ -49,12 +49,12 @@ export class PeerTable {
     return peer !== undefined && (peer.primary.isReceiving || peer.spare?.isReceiving === true)
   }
 
-  /** One session for each peer. */
+  /** The active session of each peer. */
   *sessions(): Generator<Session> {
     for (const { primary } of this.#peers.values()) yield primary
   }
 
-  /** Includes second sessions. */
+  /** All sessions, including the second one that a peer can have for a short time. */
   *allSessions(): Generator<Session> {
     for (const { primary, spare } of this.#peers.values()) {
       yield primary
@@ -62,7 +62,7 @@ export class PeerTable {
     }
   }
 
-  /** `refused`: the session is a duplicate and must be closed. */
+  /** Adds a session as the `first` or `second` one of its peer. `refused`: the session is a duplicate and must be closed. */
   add(session: Session): 'first' | 'second' | 'refused' {
     const { nodeId } = session.peer
     const peer = this.#peers.get(nodeId)
@@ -76,7 +76,7 @@ export class PeerTable {
     return 'second'
   }
 
-  /** Returns `true` for the last session of its peer. */
+  /** Removes a session. Returns `true` if it was the last session of its peer. */
   remove(session: Session): boolean {
     const { nodeId } = session.peer
     const peer = this.#peers.get(nodeId)
@@ -101,7 +101,10 @@ export class PeerTable {
     return first.isInbound !== second.isInbound && ageMs < SIMULTANEOUS_MS
   }
 
-  /** Both nodes now send on the remaining session. The other one stays open for data in transit. */
+  /**
+   * Chooses between the two sessions of a peer: both nodes send on the one that the smaller node id dialled. The other session stays open
+   * for data in transit.
+   */
   #settle(nodeId: NodeId, peer: Peer): void {
     const { primary, spare } = peer
     if (spare === undefined) return
@@ -112,7 +115,7 @@ export class PeerTable {
     this.#closeWhenQuiet(loser)
   }
 
-  /** A large message in transit can need many seconds on a narrow link. */
+  /** Closes a duplicate session once no data are in transit on it. A large message can need many seconds on a narrow link. */
   #closeWhenQuiet(session: Session): void {
     this.#timers.after(SETTLE_MS, () => {
       const isBusy = session.isOpen && (session.pendingBytes > 0 || session.isReceiving)

@@ -35,7 +35,7 @@ export function encodeTopicSeq(seq: number): Uint8Array {
   return utf8(String(seq))
 }
 
-/** The announced number, or `undefined` for invalid text. */
+/** The sequence number that a neighbour announces for its topic list, or `undefined` for invalid text. */
 export function decodeTopicSeq(payload: Uint8Array): number | undefined {
   return payload.length > 10 ? undefined : parseSeq(fromUtf8(payload))
 }
@@ -45,7 +45,7 @@ function parseSeq(text: string): number | undefined {
   return seq <= SEQ_MAX ? seq : undefined
 }
 
-/** Number and topics, separated by tabs. A topic that contains a tab cannot be announced. */
+/** Encodes a topic list: its number and the topics, separated by tabs. A topic that contains a tab cannot be announced. */
 export function encodeTopicList(seq: number, topics: readonly string[]): Uint8Array {
   const announced = topics.filter((topic) => !topic.includes(SEPARATOR))
   return utf8([String(seq), ...announced].join(SEPARATOR))
@@ -71,7 +71,7 @@ function initialStatus(topic: string): TopicStatus {
   return topic.startsWith(NEEDS_VERIFICATION) ? 'verifying' : 'verified'
 }
 
-/** The result of a verification counts only while the topic waits for it. */
+/** The topics of a neighbour after the verification of one of them. The result counts only while that topic waits for it. */
 export function withVerification(known: PeerTopics, topic: string, isGood: boolean): PeerTopics {
   if (known.statuses.get(topic) !== 'verifying') return known
   const statuses = new Map(known.statuses)

@@ -7,7 +7,7 @@ import type { Connection, PeerIdentity } from './transport.ts'
 /** Maximum number of open requests to one peer. Further ones fail as `busy`. */
 const REQUESTS_MAX = 10_000
 
-/** TLS passes on whole records of 16 KiB, which are this far apart at 64 kbit/s. */
+/** The longest pause in the bytes of a frame that is still arriving. TLS passes on whole records of 16 KiB, which are this far apart at 64 kbit/s. */
 const RECORD_GAP_MS = 2000
 
 export interface SessionOptions {
@@ -150,7 +150,7 @@ export class Session {
     }
   }
 
-  /** The same with bytes that were encoded once for several peers. */
+  /** Sends a frame that was encoded once for several peers. */
   sendEncoded(bytes: Uint8Array): void {
     if (!this.#isOpen) return
     const waiting = this.#connection.pendingBytes

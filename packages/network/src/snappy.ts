@@ -8,26 +8,26 @@ import { InvalidFrameError } from './errors.ts'
 const WORD = 4
 const TABLE_BITS_MAX = 14
 const SPREAD = 0x9e37_79b1
-/** Limits of a copy with three bytes, and of one with two. */
+/** Limits of offset and length for a snappy copy of three bytes, and for one of two bytes. */
 const OFFSET_MAX = 0xffff
 const COPY_MAX = 64
 const NEAR_OFFSET_MAX = 2047
 const NEAR_COPY_MAX = 11
-/** Longer literals have their length after the tag. */
+/** The longest literal whose length fits into its tag. Longer literals have their length after the tag. */
 const TAGGED_LITERAL_MAX = 60
-/** A loop copies this many bytes faster than a call. */
+/** Maximum length of a literal that a loop copies. Up to this size, a loop is faster than a call. */
 const LOOP_BYTES_MAX = 256
-/** The search takes longer steps after every eight misses, because signatures and hashes never match. */
+/** Log2 of the number of misses, eight, after which the search for matches takes longer steps. Signatures and hashes never match. */
 const MISS_BITS = 3
 const STEP_MAX = 61
-/** A larger buffer is not kept for the next frame. */
+/** Maximum size of a buffer that is kept for the next frame. */
 const KEPT_BYTES = 1_048_576
 
 /** The last position of a word, by its hash. A collision only loses a match. */
 const positions = new Int32Array(1 << TABLE_BITS_MAX)
 let kept = new Uint8Array(0)
 
-/** The block follows `headerBytes` bytes, which the caller must fill. */
+/** Compresses bytes into a raw snappy block. The block follows `headerBytes` bytes, which the caller must fill. */
 export function snappyCompress(bytes: Uint8Array, headerBytes = 0): Uint8Array {
   const needed = headerBytes + 32 + bytes.length + (bytes.length >>> 4)
   const output = needed <= kept.length ? kept : new Uint8Array(needed)
@@ -50,7 +50,7 @@ class Compression {
     this.#to = start
   }
 
-  /** Returns the end of the block. */
+  /** Compresses the input. Returns the end of the block in the output. */
   run(): number {
     const { length } = this.#input
     let rest = length
@@ -60,7 +60,7 @@ class Compression {
     return this.#to
   }
 
-  /** Returns the end of the last match. */
+  /** Writes all matches and the literals between them. Returns the end of the last match in the input. */
   #writeMatches(): number {
     const input = this.#input
     const words = this.#inputWords
@@ -136,7 +136,7 @@ class Compression {
   }
 }
 
-/** Throws {@link InvalidFrameError}, for a result above `bytesMax` before any allocation. */
+/** Decompresses a raw snappy block. Throws {@link InvalidFrameError} for an invalid one, and before any allocation for a result above `bytesMax`. */
 export function snappyUncompress(block: Uint8Array, bytesMax: number): Uint8Array {
   try {
     return decodeSnappy(block, bytesMax)

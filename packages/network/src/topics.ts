@@ -91,7 +91,10 @@ export class Topics {
     this.#sendHeartbeat(session)
   }
 
-  /** Two nodes that dial each other have two sessions for a short time. Topics learned from one apply to both. */
+  /**
+   * What is known of a node from any of its sessions. Two nodes that dial each other have two sessions for a short time, and topics learned
+   * from one apply to both.
+   */
   #knownAs(nodeId: NodeId): Neighbour | undefined {
     for (const [session, neighbour] of this.#neighbours) {
       if (session.peer.nodeId === nodeId) return neighbour
@@ -103,7 +106,7 @@ export class Topics {
     this.#neighbours.delete(session)
   }
 
-  /** Every five seconds. */
+  /** Sends a heartbeat to each neighbour, and resets the limits of announcements and challenges. Called every five seconds. */
   heartbeat(): void {
     this.#announcements = 0
     for (const [session, neighbour] of this.#neighbours) {
@@ -147,7 +150,7 @@ export class Topics {
     this.#challenge(neighbour, session)
   }
 
-  /** Limits the rate of verifications, because a peer may send heartbeats and lists at any rate. */
+  /** Requests the verification of a neighbour's private topics. Their rate is limited, because a peer may send heartbeats and lists at any rate. */
   #challenge(neighbour: Neighbour, { peer: { nodeId } }: Session): void {
     const { topics, challenged, searched } = neighbour
     if (topics === searched) return

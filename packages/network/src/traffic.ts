@@ -4,7 +4,7 @@ import { P2pModule } from '@bcos-ts/protocol/ports'
 const MODULES: ReadonlyMap<number, string> = new Map(
   Object.entries(P2pModule).map(([name, id]) => [id, name]),
 )
-/** Peers choose the protocol ids. Beyond this number of them, unknown ones are counted as id 0. */
+/** Maximum number of protocol ids that are counted separately, because peers choose them. Further unknown ids are counted as id 0. */
 const IDS_MAX = 1024
 
 export type TrafficCounter = (protocolId: number, bytes: number) => void

@@ -44,7 +44,7 @@ export class MemoryHub {
     return this.#isCut(from, to) || this.#isCut(to, from)
   }
 
-  /** Returns `false` when the address is in use. */
+  /** Registers a listener at an address. Returns `false` when the address is in use. */
   listen(endpoint: string, listener: MemoryListener): boolean {
     if (this.#listeners.has(endpoint)) return false
     this.#listeners.set(endpoint, listener)

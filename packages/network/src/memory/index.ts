@@ -27,7 +27,7 @@ export { MemoryHub, type MemoryListener } from './hub.ts'
 export interface MemoryHubInit {
   /** Latency in ms. @default 0 */
   readonly latencyMs?: number
-  /** A simulator passes its own. @default the platform's */
+  /** The timers that delay messages. A simulator passes its own. @default the platform's */
   readonly timers?: Timers
 }
 

@@ -29,10 +29,10 @@ import {
 const DAYS = 3650
 const DAYS_MAX = 36_500
 const NAME_LENGTH_MAX = 64
-/** A new certificate is also valid on a machine whose clock is this much behind. */
+/** How far the validity of a new certificate is backdated, so that it is also valid on a machine whose clock is behind. */
 const CLOCK_SKEW_MS = 3_600_000
 
-/** Decides who is a peer. Two PEM texts, which can be stored as JSON. No peer needs `key`. */
+/** The certificate authority that decides who is a peer: two PEM texts, which can be stored as JSON. No peer needs `key`. */
 export interface PeerAuthority {
   readonly certificate: string
   readonly key: string
@@ -48,7 +48,7 @@ export interface AuthorityOptions {
 
 /** The settings of a peer's certificate. */
 export interface CertificateOptions {
-  /** Only for people who read the certificate: the public key identifies a peer. @default 'peer' */
+  /** The name in the certificate. It is only for people who read it: the public key identifies a peer. @default 'peer' */
   readonly name?: string
   /** How long the certificate is valid, unless its authority expires earlier. @default 3650 */
   readonly days?: number
@@ -57,7 +57,7 @@ export interface CertificateOptions {
 /** What a peer gives to the authority, as PEM texts. */
 export interface PeerPublicKeys {
   readonly publicKey: string
-  /** The second key of the suite `guomi`. */
+  /** The public key for encryption, which the suite `guomi` needs as a second key. */
   readonly encryptionPublicKey?: string
 }
 
@@ -74,7 +74,7 @@ function validityOf({ days = DAYS }: { readonly days?: number }): IssueOptions {
   return { fromMs, days: integerArgument(days, 'days', 1, DAYS_MAX) }
 }
 
-/** A new key and a certificate that it has signed itself. */
+/** Creates an authority: a new key and a self-signed certificate. */
 export function createAuthority(options: AuthorityOptions = {}): PeerAuthority {
   const keys = generateNodeKey(curveOf(objectArgument(options, 'options')))
   // OpenSSL finds an issuer by its name, so the authorities in one `ca` need different names.

@@ -38,7 +38,7 @@ export interface GuardInit {
   readonly listen: string
   readonly isAllowed: (nodeId: NodeId) => boolean
   readonly isConnected: (nodeId: NodeId) => boolean
-  /** A promise while no connection may read. */
+  /** Returns a promise while no connection may read. It resolves when there is room for messages again. */
   readonly room: () => Promise<void> | undefined
   readonly onDialled: (address: string, result: DialResult) => void
   readonly onRefused: (error: NetworkError, reason: string) => void
@@ -57,7 +57,7 @@ export function guardedTransport(init: GuardInit): Transport {
     encryptionKey,
     listen: init.listen,
     onRefused(remote, reason) {
-      // A probe of the port, or a peer that stops, closes without a word.
+      // A probe of the port, or a peer that stops, closes the connection without a message. That is no refusal.
       if (/hang up|ECONNRESET|closed during/.test(reason)) return
       refused(remote, `${shortReason(reason)}; ${SAME_SUITE}, and ${SAME_AUTHORITY}`)
     },

@@ -17,14 +17,14 @@ export interface PeerCertificates {
   readonly ca: string
   /** The certificate of this peer, then those above it. */
   readonly certificate: string
-  /** The second certificate of the suite `guomi`. */
+  /** The certificate for encryption, which the suite `guomi` needs as a second certificate. */
   readonly encryptionCertificate?: string
 }
 
 /** The secret part of an identity, as PEM texts. */
 export interface PeerSecretKeys {
   readonly key: string
-  /** The second key of the suite `guomi`. */
+  /** The secret key for encryption, which the suite `guomi` needs as a second key. */
   readonly encryptionKey?: string
 }
 
@@ -80,7 +80,7 @@ export function readPair(
   )
 }
 
-/** Refuses at the start what other peers would refuse later. Returns the signing key. */
+/** Checks an identity at the start for what other peers would refuse later. Returns the signing key. */
 export function checkIdentity(identity: Identity): EcKeyPair {
   const { ca, encryptionCertificate, encryptionKey } = objectArgument(identity, 'identity')
   const trust = readPem(ca, 'identity.ca', certificatesFromPem)

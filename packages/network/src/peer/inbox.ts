@@ -31,7 +31,7 @@ export class Inbox {
 
   add(message: Message): void {
     if (this.#listeners.size > 0 && this.#kept.length === 0) return this.#messages.emit(message)
-    // A copy, because the payload can be a view of a much larger piece.
+    // The payload is copied, because it can be a view of a much larger piece.
     this.#kept.push({ ...message, payload: new Uint8Array(message.payload) })
     this.#keptBytes += message.payload.length + OVERHEAD_BYTES
     if (this.#keptBytes <= this.#bytesMax || this.#room !== undefined) return
@@ -42,7 +42,8 @@ export class Inbox {
   listen(listener: (message: Message) => void): () => void {
     const remove = this.#messages.on(listener)
     this.#listeners.add(listener)
-    // Not at once, so that the caller has the function that removes the listener, and can add further ones.
+    // Kept messages are delivered in a microtask, so that the caller first has the function that removes the listener, and can add further
+    // listeners.
     queueMicrotask(() => this.#deliverKept())
     return () => {
       remove()

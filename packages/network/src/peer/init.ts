@@ -6,13 +6,16 @@ import type { PeerSigner } from './signer.ts'
 /** The options of `startPeer`. */
 export interface PeerInit {
   readonly identity: Identity
-  /** `host:port`. Port 0 takes a free one, and the host `0.0.0.0` accepts other machines. @default '127.0.0.1:0' */
+  /** The address to listen on, `host:port`. Port 0 takes a free one, and the host `0.0.0.0` accepts other machines. @default '127.0.0.1:0' */
   readonly listen?: string
   /** Addresses to keep connected. The own address is ignored, and peers that are not listed can connect too. */
   readonly peers?: readonly string[]
-  /** Asked for each new connection with a valid certificate. @default every such peer is allowed */
+  /** Decides whether a peer may connect. It is asked for each new connection with a valid certificate. @default every such peer is allowed */
   readonly isAllowed?: (publicKey: Uint8Array) => boolean
-  /** `send` refuses messages while more than this waits for their receiver, and this peer reads none while more waits for a listener. @default 67_108_864 */
+  /**
+   * Maximum size of a queue of messages. `send` refuses messages while more waits for their receiver, and this peer reads none while more
+   * waits for a listener. @default 67_108_864
+   */
   readonly queueBytesMax?: number
   /** Gets failures that no call can throw. Repetitions are limited. @default a warning on stderr */
   readonly onProblem?: (error: NetworkError) => void
@@ -22,7 +25,7 @@ export interface PeerInit {
 
 /** When a call stops waiting. */
 export interface WaitOptions {
-  /** `Infinity`: never. @default 30_000 */
+  /** How long the call waits, in ms. `Infinity` sets no limit. @default 30_000 */
   readonly timeoutMs?: number
 }
 
@@ -30,7 +33,7 @@ export interface WaitOptions {
 export interface Peer {
   /** The 64 bytes by which other peers know this one. */
   readonly publicKey: Uint8Array
-  /** `listen` with the port that is in use. */
+  /** The address on which this peer listens: `listen` with the port that is in use. */
   readonly address: string
   readonly signer: PeerSigner
   /** Queues a copy of the bytes. Returns `false`, and drops them, if that peer is not connected or its queue is full. */
@@ -39,7 +42,7 @@ export interface Peer {
   readonly broadcast: (bytes: Uint8Array) => number
   /** Resolves when the queue for this peer is empty. Throws `NETWORK_NOT_CONNECTED` without a connection. */
   readonly drain: (to: Uint8Array) => Promise<void>
-  /** TLS has proven `from`. Messages that arrive while there is no listener wait for the next one. */
+  /** Adds a listener for messages. TLS has proven the sender `from`. Messages that arrive while there is no listener wait for the next one. */
   readonly onMessage: (listener: (bytes: Uint8Array, from: Uint8Array) => unknown) => () => void
   readonly onConnection: (
     listener: (publicKey: Uint8Array, isConnected: boolean) => unknown,

@@ -38,16 +38,16 @@ import { Inbox } from './inbox.ts'
 import type { Peer, PeerInit, WaitOptions } from './init.ts'
 import { signerOf } from './signer.ts'
 
-/** The highest module id that this project reserves. */
+/** The protocol id of the messages between peers: the highest module id that this project reserves. */
 const PROTOCOL_ID = 1023
 const PUBLIC_KEY_BYTES = 64
 const MESSAGE_BYTES_MAX = FRAME_BYTES_MAX - FRAME_HEADER_BYTES
 const QUEUE_BYTES_MAX = 67_108_864
 const TIMEOUT_MS = 30_000
 const TIMER_MS_MAX = 2 ** 31 - 1
-/** Peers start in any order, so an absent one is reported only at this attempt, after about eight seconds. */
+/** The failed attempt at which an absent peer is reported, after about eight seconds. Peers start in any order, so earlier failures are normal. */
 const ATTEMPTS_BEFORE_REPORT = 7
-/** A peer that stops during a handshake looks like one that refuses it, so a refusal counts only when it repeats. */
+/** Number of refusals in a row before they are reported. A peer that stops during a handshake looks like one that refuses it. */
 const REFUSALS_BEFORE_REPORT = 2
 const REPEAT_REPORT_MS = 60_000
 const OPTIONS = ['identity', 'listen', 'peers', 'isAllowed', 'queueBytesMax', 'onProblem', 'logger']
@@ -66,7 +66,7 @@ function functionArgument<T>(value: T, argument: string): T {
   throw new InvalidArgumentError(argument, 'must be a function')
 }
 
-/** A misspelt `isAllowed` would let every certificate in. */
+/** Throws for unknown or unsuitable options. A misspelt `isAllowed` would otherwise let every certificate in. */
 function assertOptions(init: PeerInit): void {
   const unknown = Object.keys(objectArgument(init, 'init')).find((name) => !OPTIONS.includes(name))
   if (unknown !== undefined)
@@ -131,7 +131,7 @@ class RunningPeer {
   readonly #changes = new Emitter<void>()
   readonly #dials = new Map<string, LastDial>()
   readonly #reportedAtMs = new LruMap<string, number>(256)
-  /** Strangers can cause refusals with ever new reasons. */
+  /** Limits the rate of reports about refused connections, because strangers can cause refusals with ever new reasons. */
   readonly #refusals: TokenBucket
   readonly #clock: Clock
   /** Addresses whose failures a call of `connect` throws. `isKept`: the address stays after such a failure. */
@@ -194,7 +194,10 @@ class RunningPeer {
     return ready.length
   }
 
-  /** Without the exception, a loop of `send` and `drain` would never let the connection return. */
+  /**
+   * Waits until the queue for a peer is empty. Throws without a connection, or a loop of `send` and `drain` would never let the connection
+   * return.
+   */
   async drain(nodeId: NodeId): Promise<void> {
     this.#overflowing.delete(nodeId)
     while (this.host.pendingBytes(nodeId) > 0) await sleep(systemTimers, 1)
@@ -333,7 +336,10 @@ class RunningPeer {
     }
   }
 
-  /** A message that a listener cannot handle must not end the process, or any peer could do that. */
+  /**
+   * Calls a function of the program, and reports its exception. A message that a listener cannot handle must not end the process, or any
+   * peer could end it.
+   */
   #call(name: string, listener: () => unknown): unknown {
     const onError = (error: unknown): void =>
       this.#report(name, new ListenerFailedError(name, messageOf(error), error))

@@ -4,15 +4,15 @@ import type { EcKeyPair } from '@bcos-ts/crypto/key-file'
 import { createNodeSuites, type NodeSuites } from '@bcos-ts/crypto/node'
 
 /**
- * The key also signs TLS handshakes and could sign a delegation, both by their hash. So a digest is hashed again behind
- * this text, which starts no handshake and no certificate. A change invalidates all stored signatures.
+ * The prefix with which a digest is hashed again before it is signed. The key also signs TLS handshakes and could sign a delegation, both
+ * by their hash, and this text starts no handshake and no certificate. A change invalidates all stored signatures.
  */
 const DOMAIN = 'bcos-ts/peer/signature/1'
 const DIGEST_BYTES = 32
 
 /** Signatures with the key of a peer. None of them is valid in TLS or in a certificate, whoever chooses the digest. */
 export interface PeerSigner {
-  /** Keccak-256, or SM3 in the suite `guomi`. */
+  /** Hashes bytes with Keccak-256, or with SM3 in the suite `guomi`. */
   readonly hash: (bytes: Uint8Array) => Uint8Array
   /** Signs 32 bytes. */
   readonly sign: (digest: Uint8Array) => Uint8Array
@@ -20,7 +20,7 @@ export interface PeerSigner {
   readonly verify: (signature: Uint8Array, digest: Uint8Array, publicKey: Uint8Array) => boolean
 }
 
-/** The engines test themselves when they load, so all peers of a process share them. */
+/** The cryptographic suites, which all peers of a process share because their engines test themselves when they load. */
 let suites: Promise<NodeSuites> | undefined
 
 export async function signerOf(keys: EcKeyPair): Promise<PeerSigner> {

@@ -22,7 +22,7 @@ const HANDSHAKE_MS = 10_000
 export interface TlsTransportInit {
   /** Address to listen on, `host:port`; port 0 takes a free one. */
   readonly listen: string
-  /** `node.key`. */
+  /** The secret key of the node, `node.key`. */
   readonly key: string
   /** The key in a PKCS#11 token, in place of `key`. */
   readonly tokenKey?: Credentials['tokenKey']
@@ -36,11 +36,11 @@ export interface TlsTransportInit {
   /** Time limit for a handshake, ms. @default 10_000 */
   readonly handshakeMs?: number
   readonly limits?: Partial<AcceptLimits>
-  /** The handshake of an inbound connection has failed. */
+  /** Called when the handshake of an inbound connection has failed. */
   readonly onRefused?: (remote: string, reason: string) => void
 }
 
-/** Throws `NETWORK_INVALID_CERTIFICATE` when key and certificates cannot be used for a node. */
+/** Creates a transport over mutual TLS. Throws `NETWORK_INVALID_CERTIFICATE` when key and certificates cannot be used for a node. */
 export function tlsTransport(init: TlsTransportInit): RenewableTransport {
   return new TlsTransport({
     ...init,

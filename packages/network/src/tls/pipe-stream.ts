@@ -1,7 +1,10 @@
 import { Duplex } from 'node:stream'
 import type { BytePipe } from '@bcos-ts/protocol/ports'
 
-/** TLS reads all the time, except for a moment after its handshake. */
+/**
+ * Maximum size of the data that TLS has not read, above which the pipe is closed. TLS reads all the time, except for a moment after its
+ * handshake.
+ */
 const UNREAD_BYTES_MAX = 4_194_304
 
 /** A pipe in the form that TLS needs. The pipe keeps what it cannot send yet. */

@@ -92,7 +92,7 @@ export class TlsTransport implements RenewableTransport {
   }
 
   renew(credentials: Credentials): void {
-    // Reads them once before, because the identity of a node cannot change.
+    // Checks the new certificates before they are used, because the identity of a node cannot change.
     const next = identityOf(linksOf(credentials).own)
     if (next?.nodeId !== this.self.nodeId) throw new InvalidCertificateError(OTHER_NODE)
     this.#links.renew(credentials)
@@ -149,7 +149,7 @@ export class LinkConnection implements Connection {
     this.#link.open(handler)
   }
 
-  /** Reads nothing until then. */
+  /** Stops reading from the connection until `end` resolves. */
   pauseUntil(end: Promise<void>): void {
     if (this.#link instanceof StreamLink) this.#link.pauseUntil(end)
   }

@@ -2,7 +2,10 @@ import type { NodeId } from '@bcos-ts/protocol'
 import type { Session } from '../session.ts'
 import { costOf, encodeSegment, PacketType, type Segment, WINDOW_BYTES } from './messages.ts'
 
-/** More than a window, because of receipts, and because sockets report late what they have sent. */
+/**
+ * Maximum size of one sender's segments in the queue of a session. It is more than a window, because of receipts, and because sockets
+ * report late what they have sent.
+ */
 const BACKLOG_BYTES_MAX = 4 * WINDOW_BYTES
 
 /** What one sender has in the queue of a session. `end` is a position in its stream. */
@@ -15,7 +18,7 @@ interface Backlog {
 export class Relay {
   readonly #backlogs = new WeakMap<Session, Map<NodeId, Backlog>>()
 
-  /** Drops the segment of a sender that ignores its window. That breaks only its own tunnel. */
+  /** Passes a segment on to its receiver. The segment of a sender that ignores its window is dropped, which breaks only that sender's tunnel. */
   forward(segment: Segment, from: NodeId, to: Session): void {
     const backlogs = this.#backlogs.get(to) ?? new Map<NodeId, Backlog>()
     const backlog = backlogs.get(from) ?? { cost: 0, segments: [] }

@@ -13,18 +13,18 @@ import {
   WINDOW_BYTES,
 } from './messages.ts'
 
-/** A receipt confirms pieces of this cost. */
+/** The cost of the pieces, in bytes, that one receipt confirms to the sender in a tunnel. */
 const RECEIPT_BYTES = WINDOW_BYTES / 4
-/** Ticks are counted, and not time, so that a node that was busy does not blame the relay. */
+/** The interval of the ticks of tunnels. Ticks are counted instead of time, so that a node that was busy does not blame the relay. */
 export const TICK_MS = 1000
 const QUIET_TICKS_MAX = 5
-/** A ping waits behind all other data. */
+/** Time limit for the answer to a ping through a tunnel. It is long because a ping waits behind all other data. */
 const PING_MS = 30_000
 const PING = { protocolId: TUNNEL_PROTOCOL, packetType: PacketType.ping, payload: EMPTY_BYTES }
 
 export interface TunnelInit {
   readonly relay: Session
-  /** According to the relay, until the handshake has proved it. */
+  /** The node at the other end. Until the handshake has proved it, this is only what the relay says. */
   readonly peer: NodeId
   readonly number: number
   readonly onClose: (reason: string) => void
@@ -35,7 +35,7 @@ export class Tunnel implements BytePipe {
   readonly relay: Session
   readonly peer: NodeId
   readonly number: number
-  /** The session inside, after the handshake. */
+  /** The session that runs inside the tunnel, after the handshake. */
   session: Session | undefined
   readonly #onClose: TunnelInit['onClose']
   readonly #queue = new ByteQueue()
@@ -94,7 +94,10 @@ export class Tunnel implements BytePipe {
     }
   }
 
-  /** The relay can forge segments, so only what arrives inside the session shows that the tunnel works. */
+  /**
+   * Pings the other end, and closes a tunnel that stays quiet. The relay can forge segments, so only what arrives inside the session shows
+   * that the tunnel works.
+   */
   tick(): void {
     const { session } = this
     const readBytes = session?.readBytes ?? 0

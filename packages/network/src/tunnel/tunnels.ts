@@ -16,11 +16,11 @@ import {
 import { Relay } from './relay.ts'
 import { Tunnel } from './tunnel.ts'
 
-/** A direct connection has this long to come first. */
+/** Number of ticks to wait for a direct connection to a node before a tunnel is tried. */
 const GRACE_TICKS = 2
-/** Between two attempts to reach a node through the same relay. */
+/** Number of ticks between two attempts to reach a node through the same relay. */
 const RETRY_TICKS = 5
-/** Handshakes that one relay can cause in a tick. */
+/** Maximum number of handshakes that one relay can cause in a tick. */
 const HANDSHAKES_MAX = 8
 
 export interface TunnelsInit {
@@ -30,7 +30,7 @@ export interface TunnelsInit {
   readonly nextSeq: () => number
   readonly isAllowed: (nodeId: NodeId) => boolean
   readonly sessionOf: (nodeId: NodeId) => Session | undefined
-  /** `undefined` when the connection is refused. */
+  /** Opens a session on a tunnelled connection. Returns `undefined` when the connection is refused. */
   readonly accept: (
     connection: Connection,
     direction: 'inbound' | 'outbound',
@@ -41,7 +41,7 @@ export interface TunnelsInit {
 /** A direct peer that takes part in tunnels. */
 interface Neighbour {
   reaches: ReadonlySet<NodeId>
-  /** With whom a handshake through it has begun in this tick. */
+  /** The nodes with which a handshake through this neighbour has begun in the current tick. */
   readonly handshakes: Set<NodeId>
 }
 
@@ -59,7 +59,7 @@ export class Tunnels {
   readonly #relay = new Relay()
   readonly #neighbours = new Map<NodeId, Neighbour>()
   readonly #targets = new Map<NodeId, Target>()
-  /** By relay and peer, the oldest first. */
+  /** The open tunnels by relay and peer, the oldest first. */
   readonly #tunnels = new Map<string, Tunnel>()
   #tick = 0
   #hasNews = false
@@ -68,12 +68,12 @@ export class Tunnels {
     this.#init = init
   }
 
-  /** A peer without tunnels ignores this message, and gets no other. */
+  /** Announces this node's neighbours on a new direct session. A peer without tunnels ignores that message, and gets no other. */
   opened(session: Session): void {
     if (session.relay === undefined) session.sendEncoded(this.#announcement())
   }
 
-  /** Call it when the table of peers no longer has the session. */
+  /** Closes the tunnels that depend on a closed session. Call it when the table of peers no longer has the session. */
   closed(session: Session, reason: string): void {
     const { nodeId } = session.peer
     if (this.#direct(nodeId) === undefined && this.#neighbours.delete(nodeId)) this.#hasNews = true
@@ -83,7 +83,7 @@ export class Tunnels {
     }
   }
 
-  /** Throws `NETWORK_INVALID_FRAME`. A tunnel carries no other tunnels. */
+  /** Handles a frame of the tunnel protocol. A tunnel carries no other tunnels. Throws `NETWORK_INVALID_FRAME`. */
   onRequest(frame: P2pFrame, from: Session): void {
     const { packetType } = frame
     if (from.relay !== undefined) {
@@ -139,7 +139,10 @@ export class Tunnels {
     known.reaches = reaches
   }
 
-  /** Relays take turns, so that one that fails or lies cannot keep an honest one from being tried. */
+  /**
+   * Opens a tunnel to a peer without a direct connection, if that is due. Relays take turns, so that one that fails or lies cannot keep an
+   * honest one from being tried.
+   */
   #reach(peer: NodeId): void {
     const target: Target = this.#targets.get(peer) ?? {
       directTick: this.#tick,
@@ -208,7 +211,10 @@ export class Tunnels {
     }
   }
 
-  /** The peer has given them up. Their relays must not be able to finish a handshake later and displace this tunnel. */
+  /**
+   * Closes the older tunnels to the same peer, which has given them up. Their relays must not be able to finish a handshake later and
+   * displace the proven tunnel.
+   */
   #closeOlder(proven: Tunnel): void {
     for (const tunnel of this.#tunnels.values()) {
       if (tunnel === proven) return
