@@ -3,7 +3,7 @@ import { bytesArgument } from '@bcos-ts/common/internal'
 import type { HashFunction } from './hash.ts'
 import { publicKeyArgument } from './key-arguments.ts'
 
-/** The same in both suites: the end of the hash of a public key. */
+/** Length of an address, which in both suites is the end of the hash of a public key. */
 export const ADDRESS_BYTES = 20
 
 /** Last 20 bytes of the suite hash of X || Y (protocol/cryptography §5). */

@@ -24,7 +24,7 @@ export function agreementScalar(
   return sum.reduce((all, byte) => all | byte) === 0 ? undefined : sum
 }
 
-/** Adds to `sum`, modulo the order. */
+/** Adds `term` to `sum` in place, modulo the order of the group. */
 function add(sum: Uint8Array, term: Uint8Array): void {
   let [carry, borrow] = [0, 0]
   for (let i = BYTES - 1; i >= 0; i--) {
@@ -33,7 +33,7 @@ function add(sum: Uint8Array, term: Uint8Array): void {
     carry >>= 8
     borrow = (borrow + sum[i]! - ORDER[i]!) >> 8
   }
-  // All ones when the sum has reached the order.
+  // The mask has all bits set when the sum has reached the order.
   const mask = ~((carry + borrow) >> 1)
   borrow = 0
   for (let i = BYTES - 1; i >= 0; i--) {

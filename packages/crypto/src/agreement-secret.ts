@@ -13,7 +13,7 @@ export interface AgreementKeys<TKey> {
   readonly ephemeral: TKey
 }
 
-/** 2^127 and the lower 127 bits of an ephemeral point's X. */
+/** The reduced X of an ephemeral point in the key agreement: 2^127 plus the lower 127 bits of X. */
 function reduced(publicKey: Uint8Array): bigint {
   const half = 1n << 127n
   return half + (bytesToBigInt(publicKey.subarray(0, 32)) & (half - 1n))

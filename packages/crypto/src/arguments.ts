@@ -4,7 +4,7 @@
  */
 import { bytesArgument, InvalidArgumentError, typeNameOf } from '@bcos-ts/common/internal'
 
-/** Returns memory that a function writes to. An array is refused, because only its copy would get the result. */
+/** Checks and returns an argument that a function writes its result to. An array is refused, because only its copy would get the result. */
 export function outputArgument(value: unknown, argument: string, least: number): Uint8Array {
   if (Array.isArray(value))
     throw new InvalidArgumentError(argument, 'must be a Uint8Array or a Buffer')
@@ -23,7 +23,7 @@ export function assertCount(value: number, argument: string): void {
     throw sizeError(argument, 'must be an integer from 0 to 2^32 - 1')
 }
 
-/** A value in the place of the options would be ignored without this check. */
+/** Throws when another value stands in the place of the options, where it would otherwise be ignored. */
 export function assertOptions(options: unknown): void {
   const type = typeNameOf(options)
   if (type !== 'Object')
@@ -36,7 +36,7 @@ export function objectArgument<T>(value: T, argument: string): T {
   throw new InvalidArgumentError(argument, `must be an object, but its type is ${type}`)
 }
 
-/** A misspelt option would be ignored without this check. */
+/** Throws for an unknown option, so that a misspelt one is not ignored. */
 export function assertKnownOptions(options: object, names: readonly string[]): void {
   assertOptions(options)
   for (const name of Object.keys(options)) assertChoice(name, `the option ${name}`, names)

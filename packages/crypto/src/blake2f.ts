@@ -51,7 +51,7 @@ export interface Blake2FInput {
   readonly isFinal: boolean
 }
 
-/** Words of `bytes` into `target` from the word `at` on. */
+/** Reads the words of `bytes` into `target`, from the word `at` on. */
 function readWords(bytes: Uint8Array, target: Uint32Array, at: number): void {
   const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.length)
   for (let i = 0; i < bytes.length / 4; i++) target[at + i] = view.getUint32(4 * i, true)
@@ -107,7 +107,7 @@ function mix(v: Uint32Array, m: Uint32Array, lane: number, words: number): void 
   v[d + 1] = dh
 }
 
-/** F: the next state, 64 bytes. */
+/** The compression function F of BLAKE2b. Returns the next state, 64 bytes. */
 export function blake2F(input: Blake2FInput): Uint8Array {
   assertCount(input.rounds, 'rounds')
   const v = new Uint32Array(32)

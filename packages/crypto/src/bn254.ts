@@ -49,7 +49,7 @@ export function bn254Scalar(input: Uint8Array): bigint {
   return wordAt(input, G1_BYTES) % ORDER
 }
 
-/** `undefined` unless the point is on its curve and in the subgroup of the right order. */
+/** Creates a point, or returns `undefined` unless it is on its curve and in the subgroup of the right order. */
 function ifValid<T extends G1Point | G2Point>(create: () => T): T | undefined {
   try {
     const point = create()
@@ -67,7 +67,7 @@ function readG1(input: Uint8Array, at: number): G1Point | undefined {
   return ifValid(() => bn254.G1.Point.fromAffine({ x, y }))
 }
 
-/** Imaginary parts come first. */
+/** Reads a point of G2, whose coordinates have their imaginary parts first. */
 function readG2(input: Uint8Array, at: number): G2Point | undefined {
   const parts = bn254Coordinates(input, at, 4)
   if (typeof parts === 'string') return parts === 'infinity' ? bn254.G2.Point.ZERO : undefined
@@ -97,7 +97,7 @@ export function bn254Multiply(input: Uint8Array): Uint8Array | undefined {
 }
 
 const ORDER = bn254.fields.Fr.ORDER
-/** λ times the point (x, y) is (BETA · x, y). */
+/** The constant of the curve's endomorphism: λ times the point (x, y) is (BETA · x, y). */
 const BETA = 0x30644e72e131a0295e6dd9e7e0acccb0c28f069fbb966e3de4bd44e5607cfd48n
 /** Short vectors (a, b) with a + b · λ = 0 modulo the order: (LONG, -SHORT) and (SHORT, LONGER). */
 const LONG = 0x6f4d8248eeb859fc8211bbeb7d4f1128n
@@ -137,11 +137,11 @@ function multiple(point: G1Point, scalar: bigint): G1Point {
 /** Lines of the Miller loop for a point of G2. */
 type Lines = ReturnType<typeof bn254.utils.calcPairingPrecomputes>
 
-/** Verifiers of SNARKs pass the same points of their keys each time. Each entry has some 100 KB. */
+/** Number of G2 points whose Miller lines are cached, with some 100 KB each. Verifiers of SNARKs pass the same points of their keys each time. */
 const LINES_KEPT = 64
 const keptLines = new LruMap<string, Lines>(LINES_KEPT)
 
-/** `null` for infinity, and `undefined` for bytes that are no point of the subgroup. */
+/** The Miller lines of the G2 point at `at`. `null` for infinity, and `undefined` for bytes that are no point of the subgroup. */
 function linesOf(input: Uint8Array, at: number): Lines | null | undefined {
   const key = bytesToText(input.subarray(at, at + G2_BYTES))
   const kept = keptLines.get(key)

@@ -20,13 +20,13 @@ export interface CbcEngine {
   readonly engine: string
   readonly keyBytes: number
   readonly blockBytes: number
-  /** Throws `CRYPTO_CIPHER` for an invalid length of key or IV. */
+  /** Encrypts a plain text. Throws `CRYPTO_CIPHER` for an invalid length of key or IV. */
   encrypt(key: Uint8Array, iv: Uint8Array, plain: Uint8Array): Uint8Array
-  /** Throws `CRYPTO_CIPHER` for invalid padding, which means another key or changed data. */
+  /** Decrypts a cipher text. Throws `CRYPTO_CIPHER` for invalid padding, which means another key or changed data. */
   decrypt(key: Uint8Array, iv: Uint8Array, cipherText: Uint8Array): Uint8Array
 }
 
-/** Without padding, a plain text must fill whole blocks. */
+/** The padding of a block cipher. With `none`, a plain text must fill whole blocks. */
 export type Padding = 'pkcs7' | 'none'
 
 export function paddingError(isSm4: boolean): CipherError {
@@ -36,7 +36,7 @@ export function paddingError(isSm4: boolean): CipherError {
   return new CipherError(`the padding is wrong: another key, or damaged data${hint}`)
 }
 
-/** Adds 1 to `blockBytes` bytes, each of which holds their number. */
+/** Adds the padding of PKCS#7: 1 to `blockBytes` bytes, each of which holds their number. */
 export function pad(plain: Uint8Array, blockBytes: number): Uint8Array {
   const padding = blockBytes - (plain.length % blockBytes)
   const padded = new Uint8Array(plain.length + padding).fill(padding, plain.length)
@@ -44,7 +44,7 @@ export function pad(plain: Uint8Array, blockBytes: number): Uint8Array {
   return padded
 }
 
-/** Serves SM4, whose blocks have 16 bytes, and DES, whose blocks have 8. */
+/** Removes the padding of PKCS#7. Serves SM4, whose blocks have 16 bytes, and DES, whose blocks have 8. */
 export function unpad(padded: Uint8Array, blockBytes: number): Uint8Array {
   const padding = padded.at(-1) ?? 0
   let difference = padding > 0 && padding <= Math.min(blockBytes, padded.length) ? 0 : 1
@@ -73,7 +73,7 @@ function cbcEncrypt(
   return text
 }
 
-/** Throws `CRYPTO_CIPHER` when the padding is invalid. */
+/** Decrypts in CBC mode. Throws `CRYPTO_CIPHER` when the padding is invalid. */
 function cbcDecrypt(
   cipher: BlockCipher,
   iv: Uint8Array,

@@ -15,7 +15,7 @@ import { describe, expect, it } from 'vitest'
 import type { Signer } from './signer.ts'
 import type { CryptoSuite, KeyPair, SuiteName } from './suite.ts'
 
-/** The tests judge answers and not speed. Vitest's default of 5 s would fail a slow engine, or a busy machine. */
+/** A long time limit, because the tests judge answers and not speed. Vitest's default of 5 s would fail a slow engine, or a busy machine. */
 const ANY_SPEED = { timeout: 60_000 }
 
 /** Known answers that every implementation must reproduce. Other programs made the signatures. */

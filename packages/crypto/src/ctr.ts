@@ -13,9 +13,9 @@ import { cipherArgument } from './cbc.ts'
 export interface CtrEngine {
   /** Name of the implementation, for the start-up log. */
   readonly engine: string
-  /** Throws `CRYPTO_CIPHER` unless key and IV have 16 bytes each. */
+  /** Encrypts a plain text. Throws `CRYPTO_CIPHER` unless key and IV have 16 bytes each. */
   encrypt(key: Uint8Array, iv: Uint8Array, plain: Uint8Array): Bytes
-  /** Throws as `encrypt` does. A wrong key gives wrong bytes, and no error. */
+  /** Decrypts a cipher text, and throws as `encrypt` does. A wrong key gives wrong bytes, and no error. */
   decrypt(key: Uint8Array, iv: Uint8Array, cipherText: Uint8Array): Bytes
 }
 

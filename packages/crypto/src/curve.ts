@@ -27,11 +27,14 @@ export function curveOfOid(oid: string): Curve | undefined {
   return oid === OID.sm2 ? 'sm2' : undefined
 }
 
-/** A table of multiples makes keys faster, but building it takes as long as this many keys. Most programs need fewer. */
+/**
+ * Number of public keys that are computed without a table of multiples. A table makes keys faster, but building it takes as long as this
+ * many keys, and most programs need fewer.
+ */
 const KEYS_WITHOUT_TABLE = 10
 const keyCounts: Record<Curve, number> = { secp256k1: 0, sm2: 0 }
 
-/** X || Y of a secret key. Throws `CRYPTO_INVALID_KEY`. */
+/** The public key X || Y of a secret key. Throws `CRYPTO_INVALID_KEY`. */
 export function publicKeyOf(curve: Curve, secretKey: Uint8Array): Uint8Array {
   assertChoice(curve, 'curve', CURVES)
   if (curve === 'secp256k1') assertEcdsaSecretKey(secretKey)

@@ -30,7 +30,7 @@ export interface DiskCipher {
   /** Name of the implementation, for the start-up log. */
   readonly engine: string
   encrypt(plain: Uint8Array): Uint8Array
-  /** Throws `CRYPTO_CIPHER` when the data were encrypted with another key. */
+  /** Decrypts stored data. Throws `CRYPTO_CIPHER` when they were encrypted with another key. */
   decrypt(cipherText: Uint8Array): Uint8Array
 }
 
@@ -40,7 +40,7 @@ export interface DiskCipherEngines {
   readonly sm4Cbc: CbcEngine
 }
 
-/** In JavaScript only, for hosts without the ciphers of Node.js. */
+/** The ciphers for data at rest in JavaScript only, for hosts without the ciphers of Node.js. */
 export const portableDiskCipherEngines: DiskCipherEngines = {
   aes256Cbc: portableAes256Cbc,
   sm4Cbc: portableSm4Cbc,

@@ -3,13 +3,13 @@ import { type WithBytes, withBytes } from './bytes.ts'
 
 /** A cipher in ECB mode. It pads with PKCS#7, unless its name ends in `NoPadding`. */
 export interface EcbEngine {
-  /** Throws `CRYPTO_CIPHER` for an invalid length of the key. */
+  /** Encrypts a plain text. Throws `CRYPTO_CIPHER` for an invalid length of the key. */
   encrypt(key: Uint8Array, plain: Uint8Array): Uint8Array
-  /** Throws `CRYPTO_CIPHER` for invalid padding, which means another key or changed data. */
+  /** Decrypts a cipher text. Throws `CRYPTO_CIPHER` for invalid padding, which means another key or changed data. */
   decrypt(key: Uint8Array, cipherText: Uint8Array): Uint8Array
 }
 
-/** A call in the form of CBC would encrypt the IV and lose the message. */
+/** Makes an ECB engine refuse a third argument. A call in the form of CBC would encrypt the IV and lose the message. */
 export function refusingIv(engine: EcbEngine): WithBytes<EcbEngine> {
   const checked =
     (step: keyof EcbEngine) =>

@@ -26,7 +26,7 @@ export interface EntryCipher {
   /** 16 bytes that replace a name. Depends only on the name and the key. */
   hide(name: Uint8Array): Uint8Array
   seal(entry: PlainEntry): Uint8Array
-  /** Throws `CRYPTO_CIPHER` for damaged data and for another key. */
+  /** Decrypts an entry. Throws `CRYPTO_CIPHER` for damaged data and for another key. */
   open(sealed: Uint8Array): PlainEntry
 }
 
@@ -63,7 +63,7 @@ const BLOCK_BYTES = 16
 const AES_KEY_BYTES = 32
 const LENGTH_BYTES = 4
 
-/** `dataKey` comes from the key manager. The standard suite uses AES-256, the national one SM4. */
+/** Creates the cipher for the entries of a database. `dataKey` comes from the key manager. The standard suite uses AES-256, the national one SM4. */
 export function createEntryCipher(
   suite: Pick<CryptoSuite, 'name' | 'hash'>,
   dataKey: Uint8Array,
@@ -97,7 +97,7 @@ export function createEntryCipher(
       if (sealed.length < BLOCK_BYTES + LENGTH_BYTES)
         throw new CipherError('the data are truncated')
       const tag = sealed.subarray(0, BLOCK_BYTES)
-      // A copy, also when the data are a Buffer, whose slices share memory.
+      // Copies the content explicitly, because the data can be a Buffer, whose slices share memory.
       const content = new Uint8Array(sealed.length - BLOCK_BYTES)
       content.set(sealed.subarray(BLOCK_BYTES))
       mix(content, tag, encrypt)

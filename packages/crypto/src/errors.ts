@@ -208,7 +208,7 @@ export class CertificateChainError extends CryptoError<
   override readonly name = 'CertificateChainError'
   /** The cause and the remedy, where they are known. */
   readonly advice?: string
-  /** `name` is the subject as people read it. */
+  /** `name` is the subject of the invalid certificate as people read it. */
   constructor(
     reason: ChainFailure,
     subject: string,

@@ -16,13 +16,13 @@ import {
 import { sm3 } from './sm3.ts'
 import type { BatchSuite, CryptoSuite } from './suite.ts'
 
-/** r (32), s (32), public key (64). SM2 signatures cannot recover the signer, so they include the key. */
+/** Length of a guomi signature: r (32), s (32), public key (64). SM2 signatures cannot recover the signer, so they include the key. */
 const GUOMI_SIGNATURE_BYTES = 128
 
 /** The implementations that a suite of national cryptography is built from. */
 export interface GuomiEngines {
   readonly sm3: HashEngine
-  /** Signs. Also verifies when there is no `verifier`. */
+  /** The SM2 engine that signs. It also verifies when there is no `verifier`. */
   readonly sm2: Sm2Engine
   readonly verifier?: Sm2Verifier
 }
@@ -120,7 +120,7 @@ export function isValidGuomiSignature(signature: Uint8Array): boolean {
   return isInRange && !isZeroAt(signature, SM2_SIGNATURE_BYTES, GUOMI_SIGNATURE_BYTES)
 }
 
-/** In JavaScript only: runs everywhere, and is the reference for faster engines. */
+/** SM3 in JavaScript only: runs everywhere, and is the reference for faster engines. */
 export const portableSm3: HashEngine = { engine: '@bcos-ts/crypto', hash: (m) => sm3(m) }
 
 /** The guomi suite in portable code. */

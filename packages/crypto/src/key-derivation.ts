@@ -9,7 +9,7 @@ import { type Bytes, withBytes } from './bytes.ts'
 import type { HashFunction } from './hash.ts'
 
 const DIGEST_BYTES = 32
-/** HKDF counts its blocks in one byte. */
+/** Maximum length of the output of HKDF, which counts its blocks in one byte. */
 const HKDF_BYTES_MAX = 255 * DIGEST_BYTES
 
 /** The functions of SM3 that take a secret. None of them is slow enough for a password. */

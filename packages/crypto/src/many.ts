@@ -80,7 +80,7 @@ export function recoverOneByOne(
   }
 }
 
-/** `verify` of every signature. */
+/** Verifies each signature of a batch separately, with `verify`. */
 export function verifyOneByOne(
   batch: SignedBatch,
   signatureBytes: number,
@@ -100,7 +100,7 @@ export interface SignerSearch {
   readonly keysOf: KeysOf
 }
 
-/** Keys from `keysOf`, and all addresses in one call. */
+/** Finds the signers of a batch: their keys with `keysOf`, and then all addresses in one call. */
 export function signersOf(
   batch: SignatureBatch,
   { signatureBytes, hash, keysOf }: SignerSearch,

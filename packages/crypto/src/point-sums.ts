@@ -8,9 +8,9 @@ import { bytesArgument } from '@bcos-ts/common/internal'
 import { secp256k1 } from '@noble/curves/secp256k1.js'
 import { sizeError } from './arguments.ts'
 
-/** Points that can be held at once. */
+/** Number of points that an engine can hold at once. */
 export const POINT_SLOTS = 320
-/** A compressed point. Infinity is 33 zeros. */
+/** Size of a compressed point. Infinity is 33 zeros. */
 export const POINT_BYTES = 33
 /** Length of each scalar in a list of factors, big-endian. */
 export const FACTOR_BYTES = 32
@@ -30,7 +30,7 @@ export interface PointSums {
 const { Point } = secp256k1
 type CurvePoint = InstanceType<typeof Point>
 
-/** Without WebAssembly. */
+/** Sums of points in portable code, without WebAssembly. */
 export function portablePointSums(): PointSums {
   const slots: CurvePoint[] = Array.from({ length: POINT_SLOTS }, () => Point.ZERO)
   return {
@@ -70,7 +70,7 @@ function pointOf(bytes: Uint8Array): CurvePoint | undefined {
   }
 }
 
-/** Throws `RangeError`: a mistake of the calling program. */
+/** Throws `RangeError` unless `count` points fit into the slots from `slot` on. That is a mistake of the calling program. */
 export function assertRoom(slot: number, count: number): void {
   if (Number.isInteger(count) && Number.isInteger(slot) && slot >= 0 && slot + count <= POINT_SLOTS)
     return

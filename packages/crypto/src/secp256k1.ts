@@ -10,15 +10,15 @@ import { digestArgument, ecdsaSecretArgument } from './key-arguments.ts'
 import { ABOVE_HALF_ORDER, isScalarAt, N, ORDER } from './scalar-range.ts'
 import type { SignatureBatch, SignedBatch, Signers } from './signature-batch.ts'
 
-/** r and s of 32 bytes each, then the recovery id. */
+/** Length of an ECDSA signature: r and s of 32 bytes each, then the recovery id. */
 export const ECDSA_SIGNATURE_BYTES = 65
 
 /** Order of the group of secp256k1. */
 export const SECP256K1_ORDER: bigint = N
 
-/** The operations without secret keys. */
+/** The ECDSA operations that need no secret key. */
 export interface EcdsaVerifier {
-  /** Name for the start-up log: `wasm`. */
+  /** Name of the implementation for the start-up log, such as `wasm`. */
   readonly engine: string
   /**
    * X || Y of the signer. Accepts recovery ids up to 3 and high s (protocol/cryptography §3). Returns `undefined` for a signature
@@ -26,8 +26,8 @@ export interface EcdsaVerifier {
    */
   recover(signature: Uint8Array, digest: Uint8Array): Uint8Array | undefined
   /**
-   * The same for a batch, for engines where that is faster. Writes the keys, with zeros for signatures without a
-   * signer, and 1 or 0 to `valid`.
+   * Recovers the signers of a batch, for engines where that is faster. Writes the keys, with zeros for signatures without a signer, and 1
+   * or 0 to `valid`.
    */
   recoverMany?(batch: SignatureBatch, signers: Pick<Signers, 'publicKeys' | 'valid'>): void
 }
@@ -46,7 +46,7 @@ export interface EcdsaBatchVerifier {
   readonly engine: string
   /** Maximum number of signatures in one call. */
   readonly together: number
-  /** For fewer signatures, single verification is cheaper. @default 12 */
+  /** Number of signatures from which joint verification pays. For fewer, single verification is cheaper. @default 12 */
   readonly paysFrom?: number
   /**
    * Writes 0 to `valid` for signatures that it knows to be invalid, at least those with numbers out of range or with
@@ -59,11 +59,11 @@ export interface EcdsaBatchVerifier {
 
 /** The interface of an ECDSA implementation for the standard suite. */
 export interface EcdsaEngine extends EcdsaVerifier {
-  /** X || Y of a secret key. Throws `CRYPTO_INVALID_KEY` unless it is 32 bytes in [1, n-1]. */
+  /** The public key X || Y of a secret key. Throws `CRYPTO_INVALID_KEY` unless the secret key is 32 bytes in [1, n-1]. */
   publicKey(secretKey: Uint8Array): Uint8Array
   /**
-   * r || s || v with s at most n/2 and the nonce of RFC 6979. All engines return the same bytes for every digest below
-   * the group order. Throws `CRYPTO_INVALID_KEY` or `CRYPTO_INVALID_DIGEST`.
+   * Signs a digest: r || s || v with s at most n/2 and the nonce of RFC 6979. All engines return the same bytes for every digest below the
+   * group order. Throws `CRYPTO_INVALID_KEY` or `CRYPTO_INVALID_DIGEST`.
    */
   sign(digest: Uint8Array, secretKey: Uint8Array): Uint8Array
 }
@@ -83,7 +83,7 @@ export function assertEcdsaSecretKey(secretKey: Uint8Array): void {
   ecdsaSecretArgument(secretKey)
 }
 
-/** Throws an `InvalidDigestError` unless it has 32 bytes. */
+/** Throws an `InvalidDigestError` unless the digest has 32 bytes. */
 export function assertDigest(digest: Uint8Array): void {
   digestArgument(digest)
 }

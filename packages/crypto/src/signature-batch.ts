@@ -40,7 +40,7 @@ export function batchArgument(batch: SignatureBatch, signatureBytes: number): Si
   }
 }
 
-/** The same with the keys. */
+/** Checks and returns a batch as `batchArgument` does, together with its public keys. */
 export function signedBatchArgument(batch: SignedBatch, signatureBytes: number): SignedBatch {
   const { count, digests, signatures } = batchArgument(batch, signatureBytes)
   return {

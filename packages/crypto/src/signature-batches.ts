@@ -3,7 +3,7 @@ import type { BatchSuite } from './suite.ts'
 
 export type { SignatureBatches }
 
-/** Batches on this thread, for browsers, tests, and machines with one core. */
+/** Computes batches of signatures on this thread, for browsers, tests, and machines with one core. */
 export function inlineSignatureBatches(suite: BatchSuite): SignatureBatches {
   return {
     threads: 0,

@@ -25,7 +25,7 @@ import type { CryptoSuite, KeyPair } from './suite.ts'
 
 /** Signs with one secret key, which this process does not need to have. */
 export interface Signer {
-  /** X || Y, 64 bytes. */
+  /** The public key X || Y, 64 bytes. */
   readonly publicKey: Uint8Array
   /**
    * Signs a digest of 32 bytes. The result has the form of {@link CryptoSuite.sign}: `ecdsaSignatureOf` creates it for
@@ -36,7 +36,7 @@ export interface Signer {
 
 /** Signs and blocks the thread meanwhile. Consensus needs this, because it does not wait between its steps. */
 export interface BlockingSigner {
-  /** X || Y, 64 bytes. */
+  /** The public key X || Y, 64 bytes. */
   readonly publicKey: Uint8Array
   /** The same as {@link Signer.sign}. */
   signNow(digest: Uint8Array): Uint8Array
@@ -100,8 +100,8 @@ export function nodeKeysOf(
 }
 
 /**
- * A failure or a wrong signature becomes `CRYPTO_KEY_MODULE`, as the failure of a token does. A node then tries again for
- * its next vote. `CRYPTO_WRONG_PIN` keeps its code, because further attempts would lock the token.
+ * Signs with a blocking signer. A failure or a wrong signature becomes `CRYPTO_KEY_MODULE`, as the failure of a token does. A node then
+ * tries again for its next vote. `CRYPTO_WRONG_PIN` keeps its code, because further attempts would lock the token.
  */
 function signNow(signer: BlockingSigner, digest: Uint8Array, suite: CryptoSuite): Uint8Array {
   try {

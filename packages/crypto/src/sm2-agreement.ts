@@ -43,15 +43,15 @@ export interface Sm2AgreementOptions {
 
 /** What the responder sends to the initiator. */
 export interface Sm2AgreementReply {
-  /** R_B of the standard: 04, X and Y. */
+  /** The ephemeral public key of the responder, R_B of the standard: 04, X and Y. */
   readonly ephemeralKey: Uint8Array
-  /** S_B of the standard, 32 bytes. */
+  /** The responder's confirmation of the agreed key, S_B of the standard, 32 bytes. */
   readonly confirmation: Uint8Array
 }
 
-/** Side A of the standard. It can be finished once, whether that succeeds or not. */
+/** The side that begins a key agreement, A in the standard. It can be finished once, whether that succeeds or not. */
 export interface Sm2Initiator {
-  /** R_A of the standard, for the responder: 04, X and Y. */
+  /** The ephemeral public key to send to the responder, R_A of the standard: 04, X and Y. */
   readonly ephemeralKey: Bytes
   /** Returns the key, and the confirmation S_A for the responder. Throws `CRYPTO_KEY_AGREEMENT` and `CRYPTO_INVALID_KEY`. */
   finish(reply: Sm2AgreementReply): { readonly key: Bytes; readonly confirmation: Bytes }
@@ -59,7 +59,7 @@ export interface Sm2Initiator {
   finishUnconfirmed(ephemeralKey: Uint8Array): Bytes
 }
 
-/** Side B of the standard. It can be finished once, whether that succeeds or not. */
+/** The side that answers a key agreement, B in the standard. It can be finished once, whether that succeeds or not. */
 export interface Sm2Responder {
   /** What to send to the initiator. */
   readonly reply: { readonly ephemeralKey: Bytes; readonly confirmation: Bytes }

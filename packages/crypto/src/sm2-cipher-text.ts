@@ -10,12 +10,18 @@ import * as der from './der/write.ts'
 import { CipherError } from './errors.ts'
 import { sm2PointOf } from './sm2.ts'
 
-/** `asn1` is the default of OpenSSL (GB/T 35276-2017), `c1c3c2` of Hutool and sm-crypto, `c1c2c3` of Bouncy Castle. */
+/**
+ * The formats of an SM2 cipher text. `asn1` is the default of OpenSSL (GB/T 35276-2017), `c1c3c2` of Hutool and sm-crypto, `c1c2c3` of
+ * Bouncy Castle.
+ */
 export type Sm2CipherFormat = 'asn1' | 'c1c3c2' | 'c1c2c3'
 
 export const CIPHER_FORMATS: readonly Sm2CipherFormat[] = ['asn1', 'c1c3c2', 'c1c2c3']
 const DIGEST_BYTES = 32
-/** C1 with 04, without it, and compressed. Half of all numbers are the X of a point, so that form is tried last. */
+/**
+ * The lengths of the point C1: with 04, without it, and compressed. Half of all numbers are the X of a point, so the compressed form is
+ * tried last.
+ */
 const POINT_LENGTHS = [65, 64, 33] as const
 
 interface Body {
@@ -23,7 +29,7 @@ interface Body {
   readonly encrypted: Uint8Array
 }
 
-/** X || Y of C1, and the ways to divide the rest. Only the digest shows which one is right. */
+/** A parsed cipher text: X || Y of C1, and the ways to divide the rest. Only the digest shows which way is right. */
 interface Reading {
   readonly point: Uint8Array
   readonly bodies: readonly Body[]
@@ -65,7 +71,7 @@ export function readCipherText(bytes: Uint8Array, format: Sm2CipherFormat | unde
   throw new CipherError('the cipher text is truncated, or does not begin with a point of the curve')
 }
 
-/** Some libraries put the digest last also in this format. */
+/** Reads a cipher text in ASN.1. Some libraries put the digest last in this format too. */
 function readAsn1(bytes: Uint8Array, hasAnyOrder: boolean): Reading {
   const file = new DerReader(bytes, 'SM2 cipher text')
   const body = file.sequence()
@@ -79,7 +85,7 @@ function readAsn1(bytes: Uint8Array, hasAnyOrder: boolean): Reading {
   return { point: concatBytes(bigIntToBytes(x, 32), bigIntToBytes(y, 32)), bodies }
 }
 
-/** Takes the same time for all digests. */
+/** Whether a digest equals the expected one. The comparison takes the same time for all digests. */
 export function isDigest(digest: Uint8Array, expected: Uint8Array): boolean {
   let difference = digest.length ^ expected.length
   for (let i = 0; i < expected.length; i++) difference |= (digest[i] ?? 0) ^ expected[i]!

@@ -87,7 +87,7 @@ export function ephemeralSm2Keys(
     try {
       return { secretKey, publicKey: publicKey(secretKey) }
     } catch (error) {
-      // Zero or above the group order, which practically never happens.
+      // The random number was zero or above the group order, which practically never happens.
       if (!(error instanceof InvalidKeyError)) throw error
     }
   }
@@ -106,7 +106,7 @@ export interface Sm2EncryptionOptions {
 
 /** The accepted format, and the engine for the curve. */
 export interface Sm2DecryptionOptions {
-  /** Refuses the other formats. By default, all are recognised. */
+  /** The only format to accept. By default, all formats are recognised. */
   readonly format?: Sm2CipherFormat
   /** @default portableSm2Multiplier */
   readonly multiplier?: Sm2Multiplier
@@ -132,7 +132,7 @@ export function encryptSm2(
       throw new InvalidKeyError('SM2', 'the public key is not a point of the curve')
     }
     const mask = counterKdf(hash, shared, message.length)
-    // Required by the standard. The chance is that of a guessed message.
+    // The standard requires another attempt for a mask of zeros. That is as likely as guessing the message.
     if (message.length > 0 && mask.every((byte) => byte === 0)) continue
     const body = { digest: digestOf(hash, shared, message), encrypted: masked(message, mask) }
     return withBytes(writeCipherText(ephemeral.publicKey, body, format, hasPrefix))
@@ -165,12 +165,12 @@ export function decryptSm2(
   throw new CipherError('the digest is wrong: another key, or changed data')
 }
 
-/** SM3(x || message || y). */
+/** The digest C3 of a cipher text: SM3(x || message || y). */
 function digestOf(hash: HashFunction, shared: Uint8Array, message: Uint8Array): Uint8Array {
   return hash(concatBytes(shared.subarray(0, 32), message, shared.subarray(32)))
 }
 
-/** Writes the result over the mask. */
+/** XORs the message with the mask, and writes the result over the mask. */
 function masked(message: Uint8Array, mask: Bytes): Bytes {
   for (let i = 0; i < mask.length; i++) mask[i] = mask[i]! ^ message[i]!
   return mask

@@ -25,7 +25,7 @@ export interface Sm2VerifyOptions {
 
 /** The identity of the signer, and the form of the signature. */
 export interface Sm2SignOptions extends Sm2VerifyOptions {
-  /** `plain` is r || s. Java and OpenSSL expect `der`. @default 'plain' */
+  /** The format of the signature. `plain` is r || s. Java and OpenSSL expect `der`. @default 'plain' */
   readonly format?: 'plain' | 'der' | undefined
 }
 
@@ -33,9 +33,9 @@ export interface Sm2SignOptions extends Sm2VerifyOptions {
 export const SPKI_HEAD: Uint8Array = /* @__PURE__ */ fromHex(
   '3059301306072a8648ce3d020106082a811ccf5501822d03420004',
 )
-/** Java drops leading zeros. Only one key in 2^41 gets shorter than this, so fewer bytes are a mistake. */
+/** Minimum length of a secret key, because Java drops leading zeros. Only one key in 2^41 gets shorter than this, so fewer bytes are a mistake. */
 const SECRET_BYTES_MIN = 28
-/** The length of a user id is hashed in bits, as two bytes. */
+/** Maximum length of a user id, whose length is hashed in bits, as two bytes. */
 const USER_ID_BYTES_MAX = 8191
 
 /** Validates the secret key. d = n-1 has no inverse of 1 + d (GB/T 32918.2-2016 §6.1). */
@@ -76,7 +76,7 @@ export function plainSm2Key(value: unknown): Uint8Array | undefined {
   }
 }
 
-/** The same, but throws `CRYPTO_INVALID_KEY`. */
+/** Returns X || Y of a public key in any form, or throws `CRYPTO_INVALID_KEY`. */
 export function sm2PublicArgument(value: unknown): Uint8Array {
   const key = plainSm2Key(value)
   if (key !== undefined) return key
@@ -100,7 +100,7 @@ export function identityHeadOf(options: Sm2VerifyOptions | undefined): Uint8Arra
   return concatBytes(Uint8Array.of(bits >> 8, bits), id, Z_HEAD.subarray(2 + SM2_USER_ID.length))
 }
 
-/** For such a file, `false` would blame the signature. */
+/** Whether a public key is a PEM file. `verify` must not return `false` for such a key, which would blame the signature. */
 const isPem = (key: Uint8Array): boolean =>
   bytesToText(bytesArgument(key, 'publicKey').subarray(0, 1024)).includes('-----BEGIN ')
 
@@ -130,7 +130,7 @@ export function sm2VerifyOf(
   }
 }
 
-/** The same for `sign`. */
+/** Makes the public `sign` of an engine from one that takes a key pair and the result of `identityHeadOf`. */
 export function sm2SignOf(
   sign: (message: Uint8Array, keys: Sm2KeyPair, head: Uint8Array) => Uint8Array,
 ): (message: Uint8Array, keys: Sm2KeyPair, options?: Sm2SignOptions) => Bytes {

@@ -5,7 +5,7 @@
 import { bytesToBigInt } from '@bcos-ts/common'
 import { Sm2Point } from './sm2-curve.ts'
 
-/** With wider windows, reading each entry of a window costs as much as the saved additions. */
+/** The window width of the table of multiples. With wider windows, reading each entry of a window costs as much as the saved additions. */
 const WINDOW_BITS = 10
 
 /** Takes X || Y of a valid point, and returns a function that gives X || Y of its product with a valid secret number. */

@@ -35,7 +35,7 @@ export {
   type Sm2VerifyOptions,
 } from './sm2-forms.ts'
 
-/** r and s of 32 bytes each, without the public key that transactions append. */
+/** Length of an SM2 signature: r and s of 32 bytes each, without the public key that transactions append. */
 export const SM2_SIGNATURE_BYTES = 64
 
 const { n: N } = CURVE
@@ -43,29 +43,26 @@ const { n: N } = CURVE
 /** Order of the group of sm2p256v1. */
 export const SM2_ORDER: bigint = N
 
-/** The operations without secret keys. */
+/** The SM2 operations that need no secret key. */
 export interface Sm2Verifier {
-  /** Name for the start-up log: `wasm`. */
+  /** Name of the implementation for the start-up log, such as `wasm`. */
   readonly engine: string
-  /** Returns `false` for invalid signatures and public keys. Throws only for arguments of another type. */
+  /** Verifies a signature. Returns `false` for invalid signatures and public keys. Throws only for arguments of another type. */
   verify(
     signature: Uint8Array,
     message: Uint8Array,
     publicKey: Uint8Array,
     options?: Sm2VerifyOptions,
   ): boolean
-  /**
-   * The same for a batch of signatures of 128 bytes, which include their keys, for engines where that is faster. Writes
-   * 1 or 0 to `valid`.
-   */
+  /** Verifies a batch of signatures of 128 bytes, which include their keys, for engines where that is faster. Writes 1 or 0 to `valid`. */
   verifyMany?(batch: SignatureBatch, valid: Uint8Array): void
 }
 
 /** The interface of an SM2 implementation for the guomi suite. */
 export interface Sm2Engine extends Sm2Verifier {
-  /** X || Y of a secret key. Throws `CRYPTO_INVALID_KEY` unless its number is in [1, n-2]. */
+  /** The public key X || Y of a secret key. Throws `CRYPTO_INVALID_KEY` unless the secret number is in [1, n-2]. */
   publicKey(secretKey: Uint8Array): Uint8Array
-  /** r || s over a message of any length. Throws `CRYPTO_INVALID_KEY`. */
+  /** Signs a message of any length, and returns r || s. Throws `CRYPTO_INVALID_KEY`. */
   sign(message: Uint8Array, keys: Sm2KeyPair, options?: Sm2SignOptions): Uint8Array
 }
 
@@ -110,10 +107,7 @@ function digestOf(message: Uint8Array, publicKey: Uint8Array, head: Uint8Array):
   )
 }
 
-/**
- * r || s over a given digest of 32 bytes, for protocols that omit the identity of the signer. Throws
- * `CRYPTO_INVALID_KEY`.
- */
+/** Signs a given digest of 32 bytes and returns r || s, for protocols that omit the identity of the signer. Throws `CRYPTO_INVALID_KEY`. */
 export function signSm2Digest(digest: Uint8Array, secretKey: Uint8Array): Bytes {
   return withBytes(signNumber(bytesToBigInt(digestArgument(digest)), sm2SecretArgument(secretKey)))
 }

@@ -9,7 +9,7 @@ import { type CHash, clean, createHasher } from '@noble/hashes/utils.js'
 import type { Bytes } from './bytes.ts'
 import { checkedHash } from './checked-hash.ts'
 
-/** Signed results keep the rounds in integer registers. */
+/** Rotates 32 bits to the left. The result is signed, which keeps the rounds in integer registers. */
 const rotl = (x: number, bits: number): number => (x << bits) | (x >>> (32 - bits))
 
 /** `T_j <<< j` for all 64 rounds (§4.2), which saves one rotation per round. */

@@ -19,15 +19,15 @@ const BLOCK_BYTES = 16
 export interface GcmCipher {
   /** The encrypted message, followed by the tag. */
   seal(nonce: Uint8Array, plain: Uint8Array, associated: Uint8Array): Uint8Array
-  /** The message. Throws `CRYPTO_CIPHER` when the message, the tag or `associated` was changed. */
+  /** Decrypts a sealed message. Throws `CRYPTO_CIPHER` when the message, the tag or `associated` was changed. */
   open(nonce: Uint8Array, sealed: Uint8Array, associated: Uint8Array): Uint8Array
 }
 
 /** An implementation of SM4-GCM. */
 export interface GcmEngine {
-  /** Name for the start-up log: `wasm`. */
+  /** Name of the implementation for the start-up log, such as `wasm`. */
   readonly engine: string
-  /** Throws `CRYPTO_CIPHER` unless the key has 16 bytes. */
+  /** The cipher for a key. Throws `CRYPTO_CIPHER` unless the key has 16 bytes. */
   withKey(key: Uint8Array): GcmCipher
 }
 
@@ -39,9 +39,9 @@ export interface GcmParts {
   readonly authenticate: (associated: Uint8Array, cipherText: Uint8Array) => Uint8Array
 }
 
-/** GCM of its parts (SP 800-38D §7). */
+/** Builds GCM from its counter mode and its GHASH (SP 800-38D §7). */
 export function gcmOf({ count, authenticate }: GcmParts): GcmCipher {
-  /** The first block of the counter masks the tag, the others encrypt the message. */
+  /** Runs the counter mode for a message. The first block of the counter masks the tag, the others encrypt the message. */
   const counted = (nonce: Uint8Array, data: Uint8Array): readonly [Uint8Array, Uint8Array] => {
     const input = new Uint8Array(BLOCK_BYTES + data.length)
     input.set(data, BLOCK_BYTES)
@@ -69,7 +69,7 @@ export function gcmOf({ count, authenticate }: GcmParts): GcmCipher {
   }
 }
 
-/** What precedes the tag, as a view of `sealed`. */
+/** The cipher text that precedes the tag, as a view of `sealed`. */
 export function messageOf(sealed: Uint8Array): Uint8Array {
   sealed = bytesArgument(sealed, 'sealed')
   if (sealed.length < GCM_TAG_BYTES) throw new CipherError('the tag is missing')
@@ -84,7 +84,7 @@ export function firstCounter(nonce: Uint8Array): Uint8Array {
   return counter
 }
 
-/** Throws `CRYPTO_CIPHER` unless it has the 16 bytes of an SM4 key. */
+/** Throws `CRYPTO_CIPHER` unless the key has the 16 bytes of an SM4 key. */
 export function assertGcmKey(key: Uint8Array): void {
   cipherArgument(key, 'key', GCM_KEY_BYTES)
 }
@@ -98,7 +98,7 @@ function masked(tag: Uint8Array, mask: Uint8Array): Uint8Array {
   return tag.map((byte, i) => byte ^ mask[i]!)
 }
 
-/** Both lengths in bits, 64 bits each: the last block of GHASH. */
+/** The last block of GHASH: the lengths in bits of the associated data and of the cipher text, 64 bits each. */
 export function lengthsBlock(associatedBytes: number, cipherBytes: number): Uint8Array {
   const block = new Uint8Array(BLOCK_BYTES)
   const view = new DataView(block.buffer)

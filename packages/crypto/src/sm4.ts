@@ -22,7 +22,7 @@ const BLOCK_BYTES = 16
 const KEY_BYTES = 16
 const ROUNDS = 32
 
-/** Signed results keep the rounds in integer registers. */
+/** Rotates 32 bits to the left. The result is signed, which keeps the rounds in integer registers. */
 const rotl = (x: number, bits: number): number => (x << bits) | (x >>> (32 - bits))
 
 /** S-box, GB/T 32907-2016 §6.2. */
@@ -67,7 +67,7 @@ function mixKey(x: number): number {
   return b ^ rotl(b, 13) ^ rotl(b, 23)
 }
 
-/** A `DataView` for each block would cost more than its rounds. */
+/** Reads a big-endian word of 32 bits. A `DataView` for each block would cost more than its rounds. */
 function wordAt(bytes: Uint8Array, at: number): number {
   return (bytes[at]! << 24) | (bytes[at + 1]! << 16) | (bytes[at + 2]! << 8) | bytes[at + 3]!
 }

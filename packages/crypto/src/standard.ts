@@ -19,7 +19,7 @@ import { verifyTogether } from './together.ts'
 /** The implementations that a suite of Keccak-256 and secp256k1 is built from. */
 export interface StandardEngines {
   readonly keccak256: HashEngine
-  /** Signs. Also recovers when there is no `verifier`. */
+  /** The ECDSA engine that signs. It also recovers when there is no `verifier`. */
   readonly ecdsa: EcdsaEngine
   readonly verifier?: EcdsaVerifier
   readonly knownSigners?: EcdsaKnownSigners
@@ -84,7 +84,7 @@ export function createStandardSuite(engines: StandardEngines): BatchSuite {
   }
 }
 
-/** In JavaScript only: runs everywhere, and is the reference for faster engines. */
+/** Keccak-256 in JavaScript only: runs everywhere, and is the reference for faster engines. */
 export const portableKeccak256: HashEngine = { engine: '@noble/hashes', hash: (m) => keccak256(m) }
 
 /** The standard suite in portable code. */

@@ -3,7 +3,7 @@ import { ECDSA_SIGNATURE_BYTES, type EcdsaBatchVerifier } from './secp256k1.ts'
 import { type SignedBatch, signedBatchArgument } from './signature-batch.ts'
 import type { CryptoSuite } from './suite.ts'
 
-/** From this number on, joint verification is cheaper, also for a few known signers. */
+/** Number of signatures from which joint verification is cheaper, also for a few known signers. */
 const PAYS_FROM = 12
 
 /** The signatures of a batch in the range [`from`, `to`). */

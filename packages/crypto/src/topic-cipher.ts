@@ -9,7 +9,7 @@ import { hkdf } from '@noble/hashes/hkdf.js'
 import { sha256 } from '@noble/hashes/sha2.js'
 import { InvalidKeyError } from './errors.ts'
 
-/** No text in UTF-8 begins like this. */
+/** The first bytes of an encrypted topic message. No text in UTF-8 begins with them. */
 const MARK = Uint8Array.of(0xff, ...utf8('amop-1'))
 const POINT_BYTES = 33
 const KEY_BYTES = 32
@@ -17,7 +17,7 @@ const NONCE_BYTES = 12
 const WRAPPED_BYTES = KEY_BYTES + 16
 const COUNT_AT = MARK.length + POINT_BYTES
 const KEYS_AT = COUNT_AT + 2
-/** Each wrapping key encrypts once. */
+/** The nonce for wrapping a topic key. It can be zero, because each wrapping key encrypts only once. */
 const ZERO_NONCE = new Uint8Array(NONCE_BYTES)
 
 /** The key of a topic, and the header from which each subscriber gets it. */
@@ -71,7 +71,10 @@ export function openTopicKey(
   return undefined
 }
 
-/** The nonce, the ciphertext and its tag. The tag of an answer also covers the nonce of its encrypted `request`. */
+/**
+ * Encrypts a payload for a topic, and returns the nonce, the ciphertext and its tag. The tag of an answer also covers the nonce of its
+ * encrypted `request`.
+ */
 export function encryptInTopic(
   { key }: TopicKey,
   payload: Uint8Array,
@@ -81,7 +84,7 @@ export function encryptInTopic(
   return concatBytes(nonce, gcm(key, nonce, request?.subarray(0, NONCE_BYTES)).encrypt(payload))
 }
 
-/** The payload; `undefined` if it was changed, or answers another `request`. */
+/** Decrypts the payload of a topic message; `undefined` if it was changed, or answers another `request`. */
 export function decryptInTopic(
   { key }: TopicKey,
   encrypted: Uint8Array,
@@ -91,7 +94,7 @@ export function decryptInTopic(
   return attempt(() => gcm(key, nonce, request?.subarray(0, NONCE_BYTES)).decrypt(rest))
 }
 
-/** The library throws for a wrong tag and for a point that is not on the curve. */
+/** The result of `work`, or `undefined` if it throws, as the library does for a wrong tag and for a point that is not on the curve. */
 function attempt(work: () => Uint8Array): Uint8Array | undefined {
   try {
     return work()

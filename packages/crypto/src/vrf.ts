@@ -54,12 +54,12 @@ function scalarToHex(scalar: bigint): string {
   return toHex(bigIntToBytes(scalar, 32).toReversed())
 }
 
-/** 256 bits of text without the top bit. As in C++ nodes, the scalar may exceed the group order. */
+/** Parses a scalar from hexadecimal text: 256 bits without the top bit. As in C++ nodes, the scalar may exceed the group order. */
 function scalarOf(text: string): bigint | undefined {
   return isHex(text, 32) ? BigInt.asUintN(255, fromLittleEndian(fromHex(text))) : undefined
 }
 
-/** The point of its only valid encoding. */
+/** Parses a point from hexadecimal text, which must be its only valid encoding. */
 function pointOf(text: string): Point | undefined {
   if (!isHex(text, 32)) return undefined
   try {
@@ -75,7 +75,7 @@ function hashToScalar(message: Uint8Array): bigint {
 
 function hashToPoint(message: Uint8Array): Point {
   const point = ristretto255_hasher.deriveToCurve?.(sha3_512(message))
-  // The hasher of this group always derives; only its general type leaves that open.
+  // The hasher of ristretto255 always has `deriveToCurve`; only its general type makes it optional.
   return point ?? ristretto255.Point.ZERO
 }
 
@@ -120,7 +120,7 @@ const FORMS: Readonly<
   bytes: { encode: fromHex, separator: EMPTY_BYTES },
 }
 
-/** What is hashed to the point h. */
+/** The statement of a proof: the bytes that are hashed to the point h. */
 function statement(form: VrfForm, publicKey: string, alpha: string): Uint8Array {
   const { encode, separator } = FORMS[form]
   return concatBytes(encode(publicKey), separator, utf8(textArgument(alpha, 'alpha')))

@@ -14,7 +14,7 @@ import { berToDer } from '../key-file/ber.ts'
 import { type Certificate, certificatesToPem, parseCertificate } from './certificate.ts'
 
 const CERTIFICATE_LABEL = /^(?:(?:X509 |TRUSTED )?CERTIFICATE|PKCS ?#?7.*|CMS)$/
-/** Limits the work of ordering them. */
+/** Maximum number of certificates that are put in order, to limit the work. */
 const ORDERED_MAX = 16
 
 /**
@@ -47,7 +47,7 @@ export function pemOfFile(bytes: Uint8Array): string {
   }
 }
 
-/** `undefined` for PEM and for other text. */
+/** The DER of a file that is binary or bare base64. `undefined` for PEM and for other text. */
 function derOf(bytes: Uint8Array): Uint8Array | undefined {
   const text = textOfFile(bytes)
   if (/^\s*M[A-Za-z0-9+/\s]+={0,2}\s*$/.test(text)) return fromBase64(text)
@@ -75,7 +75,7 @@ function certificatesOfDer(bytes: Uint8Array): readonly Certificate[] {
   const hasNoLength = bytes[1] === 0x80
   const file = new DerReader(hasNoLength ? berToDer(bytes) : bytes, 'certificate')
   const found: Certificate[] = []
-  // A line end may follow the last one.
+  // A line end may follow the last certificate.
   while (file.nextTag === TAG.sequence) {
     const { whole, content } = file.element()
     if (content[0] === TAG.integer) {
@@ -107,7 +107,10 @@ function certificatesOfPkcs7(content: Uint8Array): readonly Certificate[] {
   return found
 }
 
-/** TLS needs the leaf first, but PKCS#7 has no order, and some authorities begin with the root. Lists of authorities stay. */
+/**
+ * Puts a leaf first, before its issuers. TLS needs that order, but PKCS#7 has none, and some authorities begin with the root. A list of
+ * authorities stays as it is.
+ */
 function ordered(certificates: readonly Certificate[]): readonly Certificate[] {
   if (certificates.length > ORDERED_MAX) return certificates
   const issuerOf = ({ issuer, subject }: Certificate): Certificate | undefined =>
@@ -123,7 +126,7 @@ function ordered(certificates: readonly Certificate[]): readonly Certificate[] {
   return [...new Set([...chain, ...certificates])]
 }
 
-/** The element after the version tells the forms of a private key apart. */
+/** The PEM label for a private key in DER. The element after the version tells the forms apart. */
 function keyLabelOf(der: Uint8Array): string | undefined {
   if (der[1] === 0x80) return undefined
   const body = new DerReader(der, 'private key').sequence()
@@ -133,7 +136,7 @@ function keyLabelOf(der: Uint8Array): string | undefined {
   return tag === TAG.integer ? 'RSA PRIVATE KEY' : 'EC PRIVATE KEY'
 }
 
-/** OpenSSL reads no indented block, and takes the first certificate beside a key for that of the key. */
+/** Rewrites a PEM text for OpenSSL, which reads no indented block, and takes the first certificate beside a key for that of the key. */
 function tidied(text: string): string {
   const blocks = decodePem(text)
   if (blocks.some(({ headers }) => headers.size > 0)) return text
@@ -143,7 +146,7 @@ function tidied(text: string): string {
   return certificatesToPem(...certificatesOfFile(utf8(text))) + rest
 }
 
-/** OpenSSL goes by the label, and the Go SDK writes SEC 1 under that of PKCS#8. */
+/** Corrects the PEM label of a private key. OpenSSL goes by the label, and the Go SDK writes SEC 1 under the label of PKCS#8. */
 function withRightLabel(text: string): string {
   const block = decodePem(text).find(({ label }) => /^(?:EC )?PRIVATE KEY$/.test(label))
   const label = block?.headers.size === 0 ? keyLabelOf(block.der) : undefined

@@ -18,7 +18,7 @@ import { readName } from './name.ts'
 
 export type { Certificate, CertificateKey }
 
-/** All certificates of a chain are far smaller. */
+/** Maximum size of a certificate. All certificates of a chain are far smaller. */
 const CERTIFICATE_BYTES_MAX = 65_536
 
 /** Reads one certificate. Throws `CRYPTO_INVALID_DER`, `CRYPTO_INVALID_KEY` or `CRYPTO_UNSUPPORTED`. */
@@ -51,7 +51,7 @@ type SignedPart = Omit<Certificate, 'der' | 'tbs' | 'signature' | 'signatureAlgo
   readonly algorithm: Uint8Array
 }
 
-/** TBSCertificate. */
+/** Reads TBSCertificate, the signed part of a certificate. */
 function readTbs(tbs: DerReader): SignedPart {
   const version = readVersion(tbs)
   const serialNumber = tbs.integer()

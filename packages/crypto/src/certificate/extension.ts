@@ -22,13 +22,13 @@ function extension(oid: string, value: Uint8Array, isCritical: boolean = false):
   return { oid, isCritical, value }
 }
 
-/** Says whether the subject may issue certificates. It sets no path length. */
+/** The extension that says whether the subject may issue certificates. It sets no path length. */
 export function basicConstraints(isCa: boolean, isCritical: boolean = false): Extension {
   const value = isCa ? der.sequence(der.boolean(true)) : der.sequence()
   return extension(OID.basicConstraints, value, isCritical)
 }
 
-/** Limits the subject's key to these uses. Not marked as critical. */
+/** The extension that limits the subject's key to these uses. It is not marked as critical. */
 export function keyUsage(...uses: readonly KeyUse[]): Extension {
   for (const use of uses) assertChoice(use, 'each use', KEY_USES)
   let bits = 0

@@ -26,7 +26,7 @@ export interface IssueOptions {
   /** Start of validity, milliseconds since 1970. Usually the present time. */
   readonly fromMs: number
   /**
-   * Lifetime.
+   * The lifetime of the certificate in days.
    * @default 36_500
    */
   readonly days?: number
@@ -53,7 +53,7 @@ interface Contents {
   readonly extensions: readonly Extension[]
 }
 
-/** Always of 20 bytes, like those of OpenSSL: scripts of 2.x cut fixed lines from the text form of a certificate. */
+/** A random serial number that always has 20 bytes, like those of OpenSSL: scripts of 2.x cut fixed lines from the text form of a certificate. */
 function positiveSerial(random: RandomSource): bigint {
   const bits = 8 * SERIAL_BYTES - 2
   return (1n << BigInt(bits)) | BigInt.asUintN(bits, bytesToBigInt(random.bytes(SERIAL_BYTES)))
@@ -99,7 +99,7 @@ export function issueChainCa(name: string, keys: EcKeyPair, options: IssueOption
   return { certificate: issue(contents, signer, options), signer }
 }
 
-/** Agency, signed by the chain CA. The curve is that of `keys`. */
+/** Issues the certificate of an agency, signed by the chain CA. The curve is that of `keys`. */
 export function issueAgency(
   name: string,
   keys: EcKeyPair,

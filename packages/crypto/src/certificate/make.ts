@@ -11,13 +11,13 @@ import type { CertificateSigner } from './signer.ts'
 
 /** Content of a new certificate. */
 export interface CertificateInit {
-  /** DER of the names. See {@link encodeName}. */
+  /** The names of subject and issuer in DER. See {@link encodeName}. */
   readonly subject: Uint8Array
   readonly issuer: Uint8Array
-  /** SubjectPublicKeyInfo. */
+  /** The subject's public key as SubjectPublicKeyInfo. */
   readonly publicKeyInfo: Uint8Array
   readonly serialNumber: bigint
-  /** Milliseconds since 1970, rounded down to seconds. */
+  /** The start of the validity in milliseconds since 1970, rounded down to seconds. */
   readonly notBeforeMs: number
   readonly notAfterMs: number
   /** Without extensions the certificate has version 1, otherwise version 3. */

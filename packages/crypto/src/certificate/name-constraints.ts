@@ -11,7 +11,7 @@ import type { Certificate } from './certificate.ts'
 import { valueOf } from './extension.ts'
 import { readName } from './name.ts'
 
-/** A GeneralName. Its tag is its form. */
+/** A GeneralName of X.509. Its DER tag says which form of name it is. */
 type Name = Pick<DerElement, 'tag' | 'content'>
 
 const EMAIL = /* @__PURE__ */ implicitTag(1)
@@ -20,7 +20,7 @@ const DIRECTORY = /* @__PURE__ */ contextTag(4)
 const URI = /* @__PURE__ */ implicitTag(6)
 const ADDRESS = /* @__PURE__ */ implicitTag(7)
 
-/** Pairs of a name and a constraint, for one certificate. */
+/** Maximum number of comparisons of a name with a constraint, for one certificate. */
 const COMPARISONS_MAX = 16_384
 /** A common name that a client could take for a host name with a domain. */
 const HOST_NAME = /^[\w*-]+(?:\.[\w-]+)+\.?$/
@@ -50,7 +50,7 @@ export function permitsNames(
   })
 }
 
-/** RFC 5280 forbids the fields `minimum` and `maximum`. */
+/** Reads the base names of the permitted or the excluded subtrees. RFC 5280 forbids their fields `minimum` and `maximum`. */
 function subtreesOf(constraints: DerReader, field: number): readonly Name[] {
   return elementsOf(constraints.optional(field), (list) => {
     const subtree = list.sequence()
@@ -75,7 +75,10 @@ function namesOf({ subject, extensions }: Certificate): Name[] {
   return [...names, ...elementsOf(list, (reader) => reader.element())]
 }
 
-/** Clients compare the host with the common name when a certificate has no DNS name. */
+/**
+ * The further host names that constraints apply to: `dnsName`, and the common name if the certificate has no DNS name, because clients then
+ * compare the host with it.
+ */
 function hostsOf({ subject }: Certificate, names: readonly Name[], dnsName?: string): Name[] {
   const common = subject.attributes
     .filter(({ oid, text }) => oid === OID.commonName && HOST_NAME.test(text))
@@ -88,7 +91,7 @@ function textName(tag: number, text: string): Name {
   return { tag, content: textToBytes(text) }
 }
 
-/** `undefined` for names that cannot be compared, which no constraint of their form lets pass. */
+/** Whether a name is within the subtree of `base`. `undefined` for names that cannot be compared, which no constraint of their form lets pass. */
 function isWithin(name: Name, base: Name): boolean | undefined {
   if (name.tag !== base.tag) return undefined
   if (name.tag === ADDRESS) return isInNetwork(name.content, base.content)
@@ -114,13 +117,13 @@ function textOf({ content }: Name): string {
   return bytesToText(content).toLowerCase().replace(/\.$/, '')
 }
 
-/** A pattern that begins with a dot stands for all hosts below that domain. */
+/** Whether a host matches a pattern. A pattern that begins with a dot stands for all hosts below that domain. */
 function isHost(host: string | undefined, pattern: string): boolean | undefined {
   if (host === undefined) return undefined
   return pattern.startsWith('.') ? host.endsWith(pattern) : host === pattern
 }
 
-/** A network is an address and its mask. */
+/** Whether an IP address is in a network, which is given as an address followed by its mask. */
 function isInNetwork(address: Uint8Array, network: Uint8Array): boolean {
   const { length } = address
   return (
@@ -129,7 +132,7 @@ function isInNetwork(address: Uint8Array, network: Uint8Array): boolean {
   )
 }
 
-/** Case, the type of a string and repeated blanks make no difference (RFC 5280 §7.1). */
+/** The attributes of a name in a form for comparison: case, the type of a string and repeated blanks make no difference (RFC 5280 §7.1). */
 function attributesOf(der: Uint8Array): readonly string[] {
   const { attributes } = readName(new DerReader(der, 'name constraint'))
   return attributes.map(

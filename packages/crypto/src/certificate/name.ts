@@ -101,7 +101,7 @@ export function nameText({ attributes }: DistinguishedName): string {
     .replaceAll(/[\p{C}\p{Zl}\p{Zp}]/gu, (one) => escapeBytes(utf8(one)))
 }
 
-/** OpenSSL without `-utf8` puts the bytes of UTF-8 into a string of Latin-1. */
+/** The text of an attribute for people. OpenSSL without `-utf8` puts the bytes of UTF-8 into a string of Latin-1, so those are decoded. */
 function shownText(text: string): string {
   const decoded = textToUtf8(text)
   return utf8ToText(decoded) === text ? decoded : text

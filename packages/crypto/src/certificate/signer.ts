@@ -26,7 +26,10 @@ export interface CertificateSigner {
 export interface CertificateVerifier {
   /** Object identifier of the signature algorithm. */
   readonly algorithm: string
-  /** `issuer` is the key of the expected signer. `issuerInfo` is the same key as SubjectPublicKeyInfo. */
+  /**
+   * Verifies the signature of a certificate. `issuer` is the key of the expected signer, and `issuerInfo` is the same key as
+   * SubjectPublicKeyInfo.
+   */
   verify(signed: SignedBytes, issuer: CertificateKey, issuerInfo: Uint8Array): boolean
 }
 
@@ -78,7 +81,7 @@ const sm2Verifier: CertificateVerifier = {
   },
 }
 
-/** The algorithms of EC chains, in portable code. */
+/** The verifiers for certificates on secp256k1 and SM2, in portable code. */
 export const ecVerifiers: readonly CertificateVerifier[] = [ecdsaVerifier, sm2Verifier]
 
 /** Why the signature of an issuer is not accepted, if that is known. */

@@ -13,9 +13,9 @@ import { permitsNames } from './name-constraints.ts'
 import { nameText } from './name.ts'
 import { type CertificateVerifier, ecVerifiers, signatureAdvice } from './signer.ts'
 
-/** Maximum length. Chains of 2.x have three levels. */
+/** Maximum length of a certificate chain. Those of 2.x have three levels. */
 const CHAIN_LENGTH_MAX = 8
-/** Issuers that are tried for one leaf. Certificates with equal names can form very many paths. */
+/** Maximum number of issuers that are tried for one leaf. Certificates with equal names can form very many paths. */
 const ATTEMPTS_MAX = 64
 
 /** The extensions that are checked, and those that cannot make a chain invalid here. */
@@ -76,7 +76,7 @@ export interface ChainOptions {
 export function verifyChain(leaf: Certificate, options: ChainOptions): readonly Certificate[] {
   assertExtendedKeyUsages(options.extendedKeyUsages)
   const { atMs = systemClock.nowMs() } = options
-  // No certificate expires at NaN.
+  // With NaN as the time, no certificate would count as expired.
   if (!Number.isFinite(atMs))
     throw new InvalidArgumentError('atMs', 'must be a number of milliseconds')
   return complete([], leaf, { ...options, atMs, attempts: 0 })
@@ -87,7 +87,7 @@ interface Search extends ChainOptions {
   attempts: number
 }
 
-/** Throws the fault of the first path when none is valid. Trusted issuers come first. */
+/** Completes a chain up to a trusted certificate, trying trusted issuers first. Throws the fault of the first path when none is valid. */
 function complete(
   below: readonly Certificate[],
   current: Certificate,
@@ -156,7 +156,7 @@ function checkPurposes(certificate: Certificate, wanted: readonly string[]): voi
   if (!isPermitted) fail('wrong-purpose', certificate, 'its extended key usage cannot be read')
 }
 
-/** Constraints apply to all certificates below the issuer, except for the renewals of an authority by itself. */
+/** Checks an issuer's name constraints. They apply to all certificates below it, except for the renewals of an authority by itself. */
 function checkNames(issuer: Certificate, below: readonly Certificate[], dnsName?: string): void {
   for (const [depth, certificate] of below.entries()) {
     if (depth > 0 && equalBytes(certificate.subject.der, certificate.issuer.der)) continue
@@ -167,7 +167,7 @@ function checkNames(issuer: Certificate, below: readonly Certificate[], dnsName?
   }
 }
 
-/** An extension that cannot be read permits nothing. */
+/** Runs the check of an extension. An extension that cannot be read permits nothing, so the result is then `false`. */
 function holds(check: () => boolean): boolean {
   try {
     return check()
@@ -193,13 +193,13 @@ function* issuersOf(
   const verifier = verifiers.find((one) => one.algorithm === certificate.signatureAlgorithm)
   if (verifier === undefined) fail('unsupported-algorithm', certificate)
   for (const one of named) {
-    // The number of trusted authorities is not the choice of the peer.
+    // Trusted authorities do not count as attempts, because the peer does not choose their number.
     if (!trust.includes(one) && ++search.attempts > ATTEMPTS_MAX) fail('path-too-long', certificate)
     if (verifier.verify(certificate, one.key, one.publicKeyInfo)) yield one
   }
 }
 
-/** `below` is the number of certificate authorities between the issuer and the leaf. */
+/** Checks that a certificate may issue others. `below` is the number of certificate authorities between the issuer and the leaf. */
 function checkMayIssue(issuer: Certificate, below: number, trust: readonly Certificate[]): void {
   const { basicConstraints, keyUsage } = issuer
   // The chain CA of 2.x has version 1 and no extensions. It is accepted because it is trusted.

@@ -9,13 +9,13 @@ import { InvalidPemError } from '../errors.ts'
 declare function atob(text: string): string
 declare function btoa(text: string): string
 
-/** Maximum number of blocks. A chain file contains three certificates. */
+/** Maximum number of characters of a PEM text. A chain file contains three certificates. */
 const TEXT_LENGTH_MAX = 1_048_576
 const LINE_LENGTH = 64
 
 /** What stands between one `BEGIN` line and its `END` line, with the Base64 decoded. */
 export interface PemBlock {
-  /** `CERTIFICATE`, `PRIVATE KEY`, … */
+  /** The label of the block, such as `CERTIFICATE` or `PRIVATE KEY`. */
   readonly label: string
   readonly der: Uint8Array
   /** Header lines, such as `DEK-Info: AES-128-CBC,…` in keys that OpenSSL encrypted in its old format (RFC 1421). */
@@ -25,7 +25,7 @@ export interface PemBlock {
 /** A field of RFC 1421: a name, a colon, and a value. */
 const HEADER = /^[ \t]*([A-Za-z][\w-]*):[ \t]*([^\r\n]*)(?:\r\n?|\n)/
 
-/** One block with lines of 64 characters and a newline at the end. */
+/** Encodes one PEM block, with lines of 64 characters and a newline at the end. */
 export function encodePem(label: string, der: Uint8Array): string {
   const text = toBase64(bytesArgument(der, 'der'))
   const lines: string[] = []
@@ -33,7 +33,7 @@ export function encodePem(label: string, der: Uint8Array): string {
   return `-----BEGIN ${label}-----\n${lines.join('\n')}\n-----END ${label}-----\n`
 }
 
-/** All blocks in order. Ignores other text. Throws `CRYPTO_INVALID_PEM` when there is no block. */
+/** All blocks of a PEM text in order. Ignores other text. Throws `CRYPTO_INVALID_PEM` when there is no block. */
 export function decodePem(text: string): readonly [PemBlock, ...PemBlock[]] {
   if (textArgument(text, 'the PEM text').length > TEXT_LENGTH_MAX)
     throw new InvalidPemError(`more than ${TEXT_LENGTH_MAX} characters`)
@@ -70,7 +70,7 @@ export function toBase64(bytes: Uint8Array): string {
   return btoa(bytesToText(bytes))
 }
 
-/** Ignores white space. Throws `CRYPTO_INVALID_PEM`. */
+/** Decodes base64, and ignores white space. Throws `CRYPTO_INVALID_PEM`. */
 export function fromBase64(text: string): Uint8Array {
   try {
     return textToBytes(atob(text))

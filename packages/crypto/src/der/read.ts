@@ -7,7 +7,7 @@ import { bytesArgument } from '@bcos-ts/common/internal'
 import { InvalidDerError } from '../errors.ts'
 import { contextTag, TAG } from './tag.ts'
 
-/** Enough for RSA keys of 16,384 bits. */
+/** Maximum size of a DER integer, enough for RSA keys of 16,384 bits. */
 const INTEGER_BYTES_MAX = 2049
 
 /** One element: its tag, its content, and all of its bytes, as views of the input. */
@@ -92,7 +92,7 @@ export class DerReader {
     return this.nextTag === contextTag(n) ? this.inside(contextTag(n)) : undefined
   }
 
-  /** A non-negative integer in its shortest form. */
+  /** Reads a non-negative integer in its shortest form. */
   integer(): bigint {
     const { content } = this.element(TAG.integer)
     const [first, second = 0x80] = content
@@ -104,7 +104,7 @@ export class DerReader {
     return bytesToBigInt(content)
   }
 
-  /** A small non-negative integer. */
+  /** Reads a small non-negative integer. */
   count(): number {
     const value = this.integer()
     if (value > 0x7fff_ffffn) this.fail(`a count is too large: ${value}`)
@@ -121,7 +121,7 @@ export class DerReader {
     return this.element(TAG.octetString).content
   }
 
-  /** A bit string of whole bytes. */
+  /** Reads a bit string of whole bytes. */
   bytesOfBits(): Uint8Array {
     const { bytes, unusedBits } = this.bits()
     if (unusedBits !== 0) this.fail('a bit string is not made of whole bytes')
@@ -137,7 +137,7 @@ export class DerReader {
     return { bytes: content.subarray(1), unusedBits }
   }
 
-  /** Dotted form. */
+  /** Reads an object identifier, and returns it in dotted form. */
   oid(): string {
     const { content } = this.element(TAG.oid)
     const arcs: number[] = []

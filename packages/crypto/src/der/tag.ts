@@ -17,12 +17,12 @@ export const TAG = {
   set: 0x31,
 } as const
 
-/** `[n]` with other elements as content. */
+/** The tag of a context-specific element `[n]` whose content is other elements. */
 export function contextTag(n: number): number {
   return 0xa0 | n
 }
 
-/** `[n]` in place of the tag of a primitive type. */
+/** The tag `[n]` that stands in place of the tag of a primitive type. */
 export function implicitTag(n: number): number {
   return 0x80 | n
 }

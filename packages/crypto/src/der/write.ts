@@ -41,7 +41,7 @@ export function explicit(n: number, content: Uint8Array): Bytes {
   return element(contextTag(n), content)
 }
 
-/** A non-negative integer. */
+/** Encodes a non-negative INTEGER. */
 export function integer(value: bigint | number): Bytes {
   const bytes = bigIntToMinimalBytes(BigInt(value))
   const needsZero = bytes.length === 0 || (bytes[0] ?? 0) >= 0x80
@@ -87,7 +87,7 @@ export function bmpString(text: string): Bytes {
   return element(TAG.bmpString, bmpText(text))
 }
 
-/** `1.2.840.…` */
+/** Encodes an object identifier from its dotted form, such as `1.2.840.…`. */
 export function oid(text: string): Bytes {
   const [first = 0, second = 0, ...rest] = text.split('.').map(Number)
   const bytes: number[] = []
@@ -101,7 +101,7 @@ export function oid(text: string): Bytes {
   return element(TAG.oid, Uint8Array.from(bytes))
 }
 
-/** AlgorithmIdentifier. */
+/** Encodes an AlgorithmIdentifier: an object identifier with its parameters. */
 export function algorithm(name: string, parameters: Uint8Array = EMPTY_BYTES): Bytes {
   return sequence(oid(name), parameters)
 }

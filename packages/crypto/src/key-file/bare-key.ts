@@ -14,7 +14,7 @@ import { type EcKeyPair, ecKeyPair } from './ec-key.ts'
 
 const DIGITS = 64
 const BASE64_TEXT = /^[A-Za-z0-9+/]{80,}={0,2}$/
-/** 32 bytes, or 33 that begin with zero. */
+/** Matches a secret key in base64: 32 bytes, or 33 that begin with zero. */
 const BASE64_KEY = /^(?:[A-Za-z0-9+/]{43}=|A[I-P][A-Za-z0-9+/]{42})$/
 
 /**

@@ -84,7 +84,7 @@ function contentOf(octetString: Uint8Array): Uint8Array {
 }
 
 /**
- * The same element with definite lengths and whole strings. Zeros may follow it: a PDF fills the place of a signature with
+ * Converts a BER element to one with definite lengths and whole strings. Zeros may follow it: a PDF fills the place of a signature with
  * them. Throws `CRYPTO_INVALID_DER`.
  */
 export function berToDer(bytes: Uint8Array): Uint8Array {

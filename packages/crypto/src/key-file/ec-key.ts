@@ -25,7 +25,7 @@ export interface EcKeyPair extends KeyPair {
 /** A point with its curve, as read from a key file or certificate. */
 export interface EcPublicKey {
   readonly curve: Curve
-  /** X || Y, 64 bytes. */
+  /** The coordinates X || Y, 64 bytes. */
   readonly publicKey: Uint8Array
 }
 
@@ -69,7 +69,7 @@ function readAlgorithm(reader: DerReader): Curve {
   return curve
 }
 
-/** SubjectPublicKeyInfo. */
+/** Encodes a public key as SubjectPublicKeyInfo. */
 export function encodeSpki(key: EcPublicKey): Bytes {
   return der.sequence(algorithmOf(key.curve), pointBits(key.publicKey))
 }

@@ -22,7 +22,7 @@ const CIPHERS: ReadonlyMap<string, CbcEngine> = /* @__PURE__ */ new Map([
 ])
 const SALT_BYTES = 8
 
-/** Whether a block has this encrypted format. */
+/** Whether a PEM block has the old encrypted format of OpenSSL. */
 export function isLegacyEncrypted({ headers }: PemBlock): boolean {
   return headers.has('DEK-Info')
 }

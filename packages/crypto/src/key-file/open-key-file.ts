@@ -90,7 +90,7 @@ function ofPem(text: string): KeyFile {
   }
 }
 
-/** The first element identifies the structure: a version, or the encryption algorithm. */
+/** Opens a key file in DER. Its first element identifies the structure: a version, or the encryption algorithm. */
 function ofDer(der: Uint8Array): KeyFile {
   const contentAt = (der[1] ?? 0) > 0x80 ? 2 + ((der[1] ?? 0) & 0x7f) : 2
   const [tag, , version] = der.subarray(contentAt, contentAt + 4)
@@ -144,14 +144,14 @@ function ofNumber(text: string, curve: Curve | undefined): KeyFile | undefined {
   return { format: 'number', isEncrypted: false, open: () => bareKeyPair(secretKey, { curve }) }
 }
 
-/** DER in hexadecimal digits, as Java and Go programs print it. It has more digits than any number of a key. */
+/** Opens a key that is DER in hexadecimal digits, as Java and Go programs print it. Such a text has more digits than any bare key. */
 function ofHexDer(text: string): KeyFile | undefined {
   const hex = text.replaceAll(/[\s:]/g, '').replace(/^0x/i, '')
   const isDer = /^30(?:81)?[0-9a-f]{2}02010[01](?:[0-9a-f]{2}){40,}$/i.test(hex)
   return isDer ? ofDer(fromHex(hex)) : undefined
 }
 
-/** The content of a PEM file, copied without its first and last line. */
+/** Opens a key in base64: the content of a PEM file, copied without its first and last line. */
 function ofBase64(text: string): KeyFile | undefined {
   const isBase64 = /^\s*M[C-I][A-Za-z0-9+/\s]+={0,2}\s*$/.test(text)
   return isBase64 ? ofDer(fromBase64(text)) : undefined

@@ -8,7 +8,10 @@ import { isCryptoError } from '../errors.ts'
 
 type Wanted = 'public' | 'private'
 
-/** The end of a PEM label, what such a block holds, and the way to each kind of key. The first match counts. */
+/**
+ * The kinds of PEM blocks that are given in place of a key: the end of the label, what the block holds, and the way to each kind of key.
+ * The first match counts.
+ */
 const KINDS: readonly (readonly [RegExp, string, Partial<Record<Wanted, string>>])[] = [
   [
     /REQUEST$/,

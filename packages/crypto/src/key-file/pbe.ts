@@ -61,7 +61,7 @@ export function readIterations(reader: DerReader): number {
   return iterations
 }
 
-/** Throws `CRYPTO_UNSUPPORTED` for values that would take minutes or that no tool writes. */
+/** Throws `CRYPTO_UNSUPPORTED` for a number of iterations that would take minutes or that no tool writes. */
 export function assertIterations(iterations: number): void {
   if (Number.isSafeInteger(iterations) && iterations >= 1 && iterations <= ITERATIONS_MAX) return
   throw new UnsupportedError('the number of iterations', String(iterations))

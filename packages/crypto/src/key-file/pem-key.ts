@@ -73,7 +73,7 @@ const ENCRYPTED = 'ENCRYPTED PRIVATE KEY'
 const PRIVATE_LABELS: ReadonlySet<string> = new Set([
   'PRIVATE KEY',
   'EC PRIVATE KEY',
-  // Of OpenSSL 3 with the parameters of the curve written out.
+  // OpenSSL 3 uses this label for a key with the parameters of its curve written out.
   'SM2 PRIVATE KEY',
   'ECDSA PRIVATE KEY',
   'RSA PRIVATE KEY',

@@ -24,7 +24,7 @@ import {
 
 const WHAT = 'PKCS#12 key store'
 
-/** Parameters of the files of 2.x (protocol/key-files §1). */
+/** The iterations and the salt length of the PKCS#12 files of 2.x (protocol/key-files §1). */
 const ITERATIONS = 2048
 const SALT_BYTES = 8
 const DEFAULT_NAME = 'key'
@@ -139,7 +139,7 @@ function findKey(safes: Uint8Array, password: Password): Pkcs12Entry {
   return infos.fail('there is no private key in it')
 }
 
-/** SafeContents, or `undefined` for an unknown encryption scheme, which is common for certificates. */
+/** Opens a safe of a key store and returns its SafeContents; `undefined` for an unknown encryption scheme, which is common for certificates. */
 function openSafe(info: DerReader, password: Password): Uint8Array | undefined {
   const type = info.oid()
   const content = info.optional(0) ?? info.fail('a safe has no content')
@@ -159,7 +159,7 @@ function openSafe(info: DerReader, password: Password): Uint8Array | undefined {
   }
 }
 
-/** `[0] IMPLICIT OCTET STRING`, whole or in pieces. */
+/** Reads an `[0] IMPLICIT OCTET STRING`, whole or in pieces. */
 function readPieces(body: DerReader): Uint8Array {
   if (body.nextTag !== contextTag(0)) return body.element(implicitTag(0)).content
   const pieces = body.inside(contextTag(0))

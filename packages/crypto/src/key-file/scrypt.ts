@@ -9,7 +9,7 @@ export interface ScryptCost {
   readonly dkLen: number
 }
 
-/** Upper limit: four times the 2^21 blocks and 256 MiB of Ethereum tools. */
+/** Upper limits for the cost of scrypt: four times the 2^21 blocks and 256 MiB of Ethereum tools. */
 const BLOCKS_MAX = 2 ** 23
 const MEMORY_MAX = 2 ** 30
 
@@ -26,10 +26,11 @@ interface HostProcess {
   getBuiltinModule?(name: 'crypto'): HostScrypt
 }
 
-// Node is five times as fast as portable code, which needs seconds for files of Ethereum tools.
+// The scrypt of Node.js is used where it exists. It is five times as fast as portable code, which needs seconds for files of Ethereum
+// tools.
 const host: HostProcess | undefined = Reflect.get(globalThis, 'process')
 
-/** Throws `CRYPTO_UNSUPPORTED` for costs that would take minutes or that no tool writes. */
+/** Derives a key with scrypt. Throws `CRYPTO_UNSUPPORTED` for costs that would take minutes or that no tool writes. */
 export function deriveByScrypt(
   password: Uint8Array,
   salt: Uint8Array,

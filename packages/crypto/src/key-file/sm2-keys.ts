@@ -24,7 +24,7 @@ import { adviceForLabel, labelOfDer } from './other-kinds.ts'
 const PEM_START = '-----BEGIN '
 const BARE_BYTES_MAX = 65
 
-/** X || Y (64 bytes), the same behind 04 (65), X behind 02 or 03 (33), or SubjectPublicKeyInfo in DER. */
+/** The forms of an SM2 public key: X || Y (64 bytes), X || Y behind 04 (65), X behind 02 or 03 (33), or SubjectPublicKeyInfo in DER. */
 export type Sm2PublicKeyFormat = 'plain' | 'uncompressed' | 'compressed' | 'spki'
 
 /**

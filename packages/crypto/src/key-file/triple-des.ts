@@ -61,7 +61,7 @@ function writeBits(bits: Bits, output: Uint8Array): void {
   }
 }
 
-/** Sixteen round keys of 48 bits. */
+/** Expands a DES key into sixteen round keys of 48 bits. */
 function expandKey(key: Uint8Array): Bits[] {
   const chosen = select(bitsOf(key), CHOICE_1)
   let left = chosen.slice(0, 28)
@@ -118,13 +118,13 @@ function tripleDes(key: Uint8Array): BlockCipher {
   }
 }
 
-/** des-ede3-cbc. */
+/** Triple DES in CBC mode, des-ede3-cbc. */
 export const tripleDesCbc: CbcEngine = /* @__PURE__ */ portableCbc(
   { keyBytes: 24, blockBytes: 8 },
   tripleDes,
 )
 
-/** des-cbc: triple DES with three times the same key is DES. */
+/** DES in CBC mode, des-cbc, computed as triple DES with three times the same key. */
 export const desCbc: CbcEngine = /* @__PURE__ */ portableCbc(
   { keyBytes: 8, blockBytes: 8 },
   (key) => tripleDes(concatBytes(key, key, key)),

@@ -6,12 +6,12 @@ function asBuffer(bytes: Uint8Array): Buffer {
   return Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length)
 }
 
-/** Throws the error of OpenSSL for an invalid SubjectPublicKeyInfo. */
+/** Imports a public key. Throws the error of OpenSSL for an invalid SubjectPublicKeyInfo. */
 export function publicKeyObject(spki: Uint8Array): KeyObject {
   return createPublicKey({ key: asBuffer(spki), format: 'der', type: 'spki' })
 }
 
-/** Throws the error of OpenSSL for an invalid PKCS#8 key. */
+/** Imports a private key. Throws the error of OpenSSL for an invalid PKCS#8 key. */
 export function privateKeyObject(pkcs8: Uint8Array): KeyObject {
   return createPrivateKey({ key: asBuffer(pkcs8), format: 'der', type: 'pkcs8' })
 }

@@ -51,17 +51,17 @@ export function x64PointSums(addon: Addon | undefined = loadAddon()): PointSums 
   })
 }
 
-/** Both functions return a point of 65 bytes, and throw for invalid input. */
+/** Operations on points of secp256k1 in native code. Both functions return a point of 65 bytes, and throw for invalid input. */
 export interface NativePoints {
   decompress(point: Uint8Array): Uint8Array
-  /** Runs in constant time. The secret has 32 bytes and is not zero. */
+  /** Multiplies a point by a secret in constant time. The secret has 32 bytes and is not zero. */
   multiply(point: Uint8Array, secret: Uint8Array): Uint8Array
 }
 
 /** Only the key agreement of libsecp256k1 multiplies in constant time. This "hash" makes it return the whole point. */
 const hashfn = (x: Uint8Array, y: Uint8Array): Uint8Array => concatBytes(Uint8Array.of(4), x, y)
 
-/** libsecp256k1; `undefined` on platforms without its binary. */
+/** The point operations of libsecp256k1; `undefined` on platforms without its binary. */
 export function nativePoints(): NativePoints | undefined {
   const native = loadBindings()
   if (native === undefined) return undefined

@@ -3,7 +3,7 @@ import type { WithBytes } from '../bytes.ts'
 import { type GcmEngine, portableSm4Gcm } from '../sm4-gcm.ts'
 import { wasmSm4Gcm } from '../wasm/sm4-gcm.ts'
 
-/** Whether both engines give the same result for a message of more than one group of blocks. */
+/** Whether an engine gives the same result as portable code, for a message of more than one group of blocks. */
 function worksWell(engine: GcmEngine): boolean {
   const message = new Uint8Array(700).map((_, i) => i)
   const [key, nonce] = [message.subarray(0, 16), message.subarray(0, 12)]

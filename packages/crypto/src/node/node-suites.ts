@@ -74,7 +74,7 @@ function verifiesWell(engine: Sm2Verifier): boolean {
   return engine.verify(KNOWN.sm2.signature, KNOWN.digest, KNOWN.sm2.publicKey)
 }
 
-/** Repeats the signature until its key has a table, and then changes the digest. */
+/** Tests the key tables of an SM2 engine: repeats a signature until its key has a table, and then changes the digest. */
 function usesTablesWell(engine: Sm2Verifier): boolean {
   const item = concatBytes(KNOWN.sm2.signature, KNOWN.sm2.publicKey)
   const valid = new Uint8Array(5)

@@ -43,7 +43,7 @@ export function opensslSm2Multiplier(): Sm2Multiplier | undefined {
         der.explicit(0, parameters),
       )
       try {
-        // This form is read in half the time of PKCS#8.
+        // OpenSSL reads SEC 1 in half the time of PKCS#8.
         const secret = createPrivateKey({ key: Buffer.from(key), format: 'der', type: 'sec1' })
         const info = createPublicKey(secret).export({ format: 'der', type: 'spki' })
         return new Uint8Array(info.subarray(-POINT_BYTES))
@@ -56,7 +56,7 @@ export function opensslSm2Multiplier(): Sm2Multiplier | undefined {
   return isRight(multiplier) ? multiplier : undefined
 }
 
-/** The key of 32 bytes of 3, and the product with 32 bytes of 5. */
+/** Known answers for the self-test: the public key of the secret with 32 bytes of 3, and its product with 32 bytes of 5. */
 const KNOWN = {
   point: fromHex(
     '40780b260056d01aabd6b99c5e38f7308c978dc3ce6abae71491653fdf2415176da5b6041cc3df86138e44587649a9fac2d02ee107eb7e238e9de08ab936a76f',
@@ -66,7 +66,7 @@ const KNOWN = {
   ),
 }
 
-/** Some builds of OpenSSL refuse parameters of curves. */
+/** Whether a multiplier gives the known answers. Some builds of OpenSSL refuse parameters of curves. */
 function isRight({ publicKey, multiply }: Sm2Multiplier): boolean {
   try {
     const point = publicKey(new Uint8Array(32).fill(3))

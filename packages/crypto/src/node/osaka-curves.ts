@@ -14,15 +14,18 @@ import type * as NistModule from '@noble/curves/nist.js'
 type Bls = typeof BlsModule.bls12_381
 type Run = (input: Uint8Array) => Uint8Array | undefined
 
-/** An input of a wrong length throws `COMMON_INVALID_ARGUMENT`. `undefined` is the result of any other invalid one. */
+/**
+ * The curve operations of Ethereum's newer precompiled contracts. An input of a wrong length throws `COMMON_INVALID_ARGUMENT`. Any other
+ * invalid input gives `undefined`.
+ */
 export interface OsakaCurves {
-  /** z, y, commitment and proof: whether the committed polynomial has the value y at z. */
+  /** Verifies a KZG proof: whether the committed polynomial has the value y at z. The input is z, y, commitment and proof. */
   readonly verifyKzg: (input: Uint8Array) => boolean
-  /** Digest, r, s, and the coordinates of the key. */
+  /** Verifies a P-256 signature. The input is the digest, r, s, and the coordinates of the key. */
   readonly verifyP256: (input: Uint8Array) => boolean
   readonly blsAddG1: Run
   readonly blsAddG2: Run
-  /** Sums of multiples. */
+  /** Sums of multiples of points of BLS12-381, in G1 and in G2. */
   readonly blsSumG1: Run
   readonly blsSumG2: Run
   readonly blsMapG1: Run
@@ -111,7 +114,7 @@ function sum<T>(group: Group<T>, input: Uint8Array): Uint8Array | undefined {
   return writePoint(group, total)
 }
 
-/** The declared type of `mapToCurve` is wrong: it takes one number for G1, and returns a point of the subgroup. */
+/** Maps a field element to a point. The declared type of `mapToCurve` is wrong: it takes one number for G1, and returns a point of the subgroup. */
 function map<T>(group: Group<T>, hasher: object, input: Uint8Array): Uint8Array | undefined {
   if (!group.Point.Fp.isValid(group.read(input, 0))) return undefined
   const first = readFp(input, 0)
@@ -126,7 +129,7 @@ interface Pair {
   readonly g2: WeierstrassPoint<Fp2>
 }
 
-/** A pairing with infinity is one and does not change the product. */
+/** Whether the product of the pairings is one. A pairing with infinity is one and does not change the product. */
 function isProductOne(bls: Bls, pairs: readonly Pair[]): boolean {
   const { Fp12 } = bls.fields
   const finite = pairs.filter((pair) => !pair.g1.is0() && !pair.g2.is0())
@@ -155,7 +158,7 @@ function readCompressed(bls: Bls, input: Uint8Array, at: number): Pair['g1'] | u
   }
 }
 
-/** e(commitment - y·G + z·proof, H) = e(proof, secret·H) */
+/** Verifies a KZG proof by the equation e(commitment - y·G + z·proof, H) = e(proof, secret·H). */
 function verifyKzg(bls: Bls, input: Uint8Array): boolean {
   const z = bytesToBigInt(input.subarray(0, WORD))
   const y = bytesToBigInt(input.subarray(WORD, 2 * WORD))
@@ -176,7 +179,10 @@ function verifyP256({ p256 }: typeof NistModule, input: Uint8Array): boolean {
   return p256.verify(signature, digest, key, { prehash: false, lowS: false })
 }
 
-/** A bundle has no packages beside it, but bundlers include a module that a plain `require` names. */
+/**
+ * Loads a module synchronously, or with `fromBundle`. A bundle has no packages beside it, but bundlers include a module that a plain
+ * `require` names.
+ */
 function load<T>(name: string, fromBundle: () => T): T {
   try {
     return createRequire(import.meta.url)(name)
@@ -197,7 +203,8 @@ function listOf(input: Uint8Array, itemBytes: number): Uint8Array {
 
 /** The curves of the precompiled contracts that Ethereum has added since Istanbul. */
 export function osakaCurves(): OsakaCurves {
-  // Execution is synchronous, and a vote can switch the extension on at any block.
+  // The modules are loaded synchronously at first use, because execution is synchronous, and a vote can switch the extension `ethereum` on
+  // at any block.
   let blsModule: typeof BlsModule | undefined
   let nist: typeof NistModule | undefined
   const bls = (): Bls =>

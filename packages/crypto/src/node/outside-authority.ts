@@ -26,7 +26,7 @@ const ALGORITHMS = [
   ['1.2.840.10045.4.3.4', 'ec', 'sha512'],
 ] as const
 
-/** For `verifyChain`: SM2, and RSA and ECDSA on any curve of OpenSSL with SHA-256, SHA-384 or SHA-512. */
+/** The verifiers for `verifyChain`: SM2, and RSA and ECDSA on any curve of OpenSSL with SHA-256, SHA-384 or SHA-512. */
 export const allVerifiers: readonly CertificateVerifier[] = [
   ...ALGORITHMS.map(([algorithm, type, hash]): CertificateVerifier => ({
     algorithm,

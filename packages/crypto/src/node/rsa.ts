@@ -20,7 +20,7 @@ const CHANNEL_KEY_BITS = 2048
 
 /** An RSA key for channel certificates. */
 export interface RsaKey {
-  /** PEM `PRIVATE KEY`, PKCS#8. */
+  /** The secret key as PEM `PRIVATE KEY`, PKCS#8. */
   readonly pem: string
   readonly signer: CertificateSigner
 }

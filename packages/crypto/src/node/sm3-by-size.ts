@@ -1,7 +1,7 @@
 import { bytesArgument } from '@bcos-ts/common/internal'
 import type { HashEngine } from '../hash.ts'
 
-/** From this length on OpenSSL's faster rounds outweigh its more expensive call. */
+/** The message length from which OpenSSL computes SM3: its faster rounds then outweigh its more expensive call. */
 const LONG_MESSAGE_BYTES = 2048
 
 /** SM3 in WebAssembly for short messages and by OpenSSL for long ones, or the one that is available. */

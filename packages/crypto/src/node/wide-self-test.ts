@@ -3,7 +3,7 @@ import { roomForSigners } from '../signature-batch.ts'
 import { KNOWN } from './known-answers.ts'
 import type { X64Ecdsa } from './x64-ecdsa.ts'
 
-/** A full vector and a part of one. */
+/** Number of signatures in the self-test: a full vector and a part of one. */
 const COUNT = 11
 
 /**

@@ -11,7 +11,7 @@ export type NativeHash = (messages: Uint8Array, lengths: Uint32Array, digests: U
 export interface Addon {
   recover(...buffers: Buffers): void
   verifyTogether(...buffers: [...Buffers, random: Uint8Array]): boolean
-  /** Takes the digests e. `tables` starts with zeros, and belongs to one thread. */
+  /** Verifies SM2 signatures over the digests e. `tables` starts with zeros, and belongs to one thread. */
   verifySm2(
     valid: Uint8Array,
     digests: Uint8Array,
@@ -19,19 +19,19 @@ export interface Addon {
     tables: BigUint64Array,
   ): void
   readonly sm2TablesBytes: number
-  /** `slots` has one slot for each point or factor. It starts with zeros, and belongs to one thread. */
+  /** Reads points into `slots`, which has one slot for each point or factor. It starts with zeros, and belongs to one thread. */
   readPoints(slots: BigUint64Array, points: Uint8Array): boolean
   readonly sumPoints: (slots: BigUint64Array, factors: Uint8Array, sum: Uint8Array) => boolean
   readonly slotBytes: number
-  /** Both exist only with AVX2. */
+  /** The hashes `keccak256` and `sm3` exist only on processors with AVX2. */
   readonly keccak256?: NativeHash
   readonly sm3?: NativeHash
-  /** Both exist only with AVX-512 IFMA. They return how many signatures needed the complete formulas. */
+  /** `recoverWide` and `verifyWide` exist only with AVX-512 IFMA. They return how many signatures needed the complete formulas. */
   readonly recoverWide?: (...buffers: Buffers) => number
   readonly verifyWide?: (...buffers: Buffers) => number
-  /** keccak256, also only with AVX-512 IFMA. */
+  /** keccak256 on wide vectors. It exists only with AVX-512 IFMA. */
   readonly hashWide?: NativeHash
-  /** The result of `sumPoints`, also only with AVX-512 IFMA. */
+  /** Computes the result of `sumPoints` on wide vectors. It exists only with AVX-512 IFMA. */
   readonly sumPointsWide?: Addon['sumPoints']
 }
 
@@ -40,7 +40,7 @@ export type X64Ecdsa = Required<EcdsaVerifier> & EcdsaBatchVerifier
 const TOGETHER = 256
 /** Random bytes per signature. A forged batch passes with a probability of 2^-128. */
 const RANDOM_BYTES = 16
-/** Eight lanes cost less than two single signatures of known signers. */
+/** Number of signatures from which the wide engine is faster: eight lanes cost less than two single signatures of known signers. */
 const WIDE_PAYS_FROM = 2
 
 export function loadAddon(): Addon | undefined {
@@ -89,7 +89,7 @@ export function x64Ecdsa(addon: Addon | undefined = loadAddon()): X64Ecdsa | und
   }
 }
 
-/** The same engine with eight signatures of a batch at once; `undefined` without AVX-512 IFMA. */
+/** The engine of `x64Ecdsa` with eight signatures of a batch at once; `undefined` without AVX-512 IFMA. */
 export function wideX64Ecdsa(addon: Addon | undefined = loadAddon()): X64Ecdsa | undefined {
   const narrow = x64Ecdsa(addon)
   const { recoverWide, verifyWide } = addon ?? {}

@@ -4,9 +4,9 @@ import type { HashEngine } from '../hash.ts'
 import { hashMany, hashOneByOne, lengthsArgument } from '../many.ts'
 import type { NativeHash } from './x64-ecdsa.ts'
 
-/** More messages than lanes, with lengths around the blocks of 64 and 136 bytes. */
+/** The message lengths of the self-test: more messages than lanes, with lengths around the blocks of 64 and 136 bytes. */
 const TESTED_LENGTHS = Uint32Array.of(0, 1, 135, 136, 137, 64, 300, 272, 271, 32, 55, 56)
-/** For fewer bytes, a call of native code costs more than it saves. */
+/** Minimum size of an input for the native hash. For fewer bytes, a call of native code costs more than it saves. */
 const SHORT_BYTES = 256
 /** The longest message that a length of 32 bits describes. */
 const LENGTH_MAX = 0xffff_ffff

@@ -8,11 +8,11 @@ import { SM2_SIGNATURE_BYTES, type Sm2Verifier } from '../sm2.ts'
 import { type Addon, loadAddon } from './x64-ecdsa.ts'
 
 const KEY_BYTES = 64
-/** r, s and the key. */
+/** Size of one signature in a batch: r, s and the public key. */
 const ITEM_BYTES = SM2_SIGNATURE_BYTES + KEY_BYTES
-/** The message whose hash is Z. */
+/** Size of the message whose hash is Z, the identity of a signer. */
 const IDENTITY_BYTES = Z_HEAD.length + KEY_BYTES
-/** Signatures whose messages are hashed in one call. */
+/** Number of signatures whose messages are hashed in one call. */
 const CHUNK = 64
 
 /** SM2 verification in this package's native code; `undefined` where it does not run. It cannot sign. */

@@ -13,10 +13,10 @@ type Koffi = typeof koffi
 /** Numbers of the type `CK_ULONG`, whose size depends on the platform. */
 export type Ulongs = BigUint64Array | Uint32Array
 
-/** Handles and slots can use all 64 bits, which a `number` does not have. */
+/** The first `CK_ULONG` of a list, as a bigint. Handles and slots can use all 64 bits, which a `number` does not have. */
 export const firstOf = (values: Ulongs): bigint => BigInt(values[0] ?? 0)
 
-/** PKCS#11 packs its structures on Windows, and only there (PKCS#11 2.40 §2.1). */
+/** Whether structures are packed. PKCS#11 packs them on Windows, and only there (PKCS#11 2.40 §2.1). */
 const IS_PACKED = process.platform === 'win32'
 
 /** `CK_ATTRIBUTE` or `CK_MECHANISM`, which have the same layout. */
@@ -58,7 +58,7 @@ const FUNCTIONS = {
 
 type FunctionName = keyof typeof FUNCTIONS
 
-/** `CKF_OS_LOCKING_OK`, because koffi calls the functions on several threads. */
+/** The settings for `C_Initialize`, with `CKF_OS_LOCKING_OK`, because koffi calls the functions on several threads. */
 const SETTINGS = { create: null, destroy: null, lock: null, unlock: null, flags: 2, reserved: null }
 
 const ECDH1_DERIVE = 0x1050
@@ -85,7 +85,7 @@ export class Cryptoki {
     this.#ecdhBytes = native.sizeof(ecdhParameters(native))
   }
 
-  /** Throws `CRYPTO_KEY_MODULE`. */
+  /** Loads and initialises the PKCS#11 module at a path. Throws `CRYPTO_KEY_MODULE`. */
   static load(path: string): Cryptoki {
     const module = MODULES.get(path) ?? new Cryptoki(path, loadKoffi(path))
     MODULES.set(path, module)
@@ -164,7 +164,7 @@ export class Cryptoki {
     if (code !== ReturnCode.ok) this.fail(name, code)
   }
 
-  /** Throws `CRYPTO_KEY_MODULE`. */
+  /** Throws `CRYPTO_KEY_MODULE` for a function that has returned an error code. */
   fail(name: FunctionName, code: number): never {
     throw new KeyModuleError(this.#path, `${name}: ${meaningOf(code)}`)
   }
@@ -177,7 +177,7 @@ export class Cryptoki {
 const LIBRARIES = new Map<string, ReturnType<Koffi['load']>>()
 const MODULES = new Map<string, Cryptoki>()
 
-/** Koffi is an optional package, because few programs need it. */
+/** Loads koffi, which is an optional package because few programs need it. */
 function loadKoffi(path: string): Koffi {
   try {
     // In a bundle in CommonJS, `import.meta` is empty.
@@ -189,7 +189,7 @@ function loadKoffi(path: string): Koffi {
   }
 }
 
-/** `CK_ECDH1_DERIVE_PARAMS`. */
+/** The type of the structure `CK_ECDH1_DERIVE_PARAMS` for koffi. */
 function ecdhParameters(native: Koffi): ReturnType<Koffi['struct']> {
   const struct = IS_PACKED ? native.pack : native.struct
   return struct({

@@ -5,7 +5,7 @@
 import { sharedInteger } from '@bcos-ts/common/threads'
 
 const NAME = 'bcos-ts PKCS#11 lock'
-/** A thread that was terminated inside a module never releases the lock. */
+/** How long a thread waits for the lock before it takes it anyway. A thread that was terminated inside a module never releases the lock. */
 const ABANDONED_MS = 60_000
 
 export function withModuleLock<T>(work: () => T): T {

@@ -15,7 +15,7 @@ import type { TokenSession } from './session.ts'
 /** The record of a refusal that the flags of the token show. They are cleared by a new PIN, and by any login. */
 const FLAGGED = 'flagged\n'
 
-/** The records of this process by their names, in case no folder is writable. */
+/** The refused PINs that this process has recorded, by the names of their records, in case no folder is writable. */
 const RECORDS = new Map<string, Refusal>()
 
 interface Refusal {
@@ -26,7 +26,7 @@ interface Refusal {
 export class PinGuard {
   #last = { pin: '', token: '', name: '' }
 
-  /** Throws `CRYPTO_WRONG_PIN`. A locked PIN is not recorded, because it can be unlocked. */
+  /** Logs in with a PIN, unless it was refused before. Throws `CRYPTO_WRONG_PIN`. A locked PIN is not recorded, because it can be unlocked. */
   logIn(session: TokenSession, pin: string): void {
     const { label, has } = session.token
     const { isLocked, hasFailures } = session.pinState()
@@ -59,7 +59,7 @@ export class PinGuard {
     }
   }
 
-  /** The hash is slow, because a wrong PIN may be similar to the right one. */
+  /** The name of the record of a refused PIN. It uses a slow hash, because a wrong PIN may be similar to the right one. */
   #nameOf(pin: string, token: string): string {
     if (pin !== this.#last.pin || token !== this.#last.token)
       this.#last = { pin, token, name: `refused-pin-${scryptSync(pin, token, 16).toString('hex')}` }
@@ -67,7 +67,7 @@ export class PinGuard {
   }
 }
 
-/** The second place is for a home folder that is missing or read-only. */
+/** The paths of a record: in the user's state folder, and in a temporary one in case the home folder is missing or read-only. */
 function filesOf(name: string): readonly string[] {
   const temporary = join(tmpdir(), `bcos-ts-${process.getuid?.() ?? 'user'}`, name)
   try {
@@ -83,7 +83,7 @@ function readRefusal(name: string): Refusal | undefined {
     try {
       return { file, text: readFileSync(file, 'utf8') }
     } catch {
-      // The other place may have it.
+      // The record may be in the next file.
     }
   }
   return undefined

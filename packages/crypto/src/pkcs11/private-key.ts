@@ -12,7 +12,7 @@ import { privateKeyFromPem } from '../key-file/pem-key.ts'
 import { TokenKey } from './token-key.ts'
 import { isPkcs11Uri } from './uri.ts'
 
-/** A thread asks the token for each key once, however often it reads the file. */
+/** The token keys that this thread has opened. It asks the token for each key once, however often it reads the key file. */
 const TOKEN_KEYS = new Map<string, TokenKey>()
 
 /**
@@ -34,7 +34,7 @@ export function openPrivateKey(text: string): EcKeyPair {
   }
 }
 
-/** The same for a key file with an address; `undefined` for any other text. */
+/** The key pair of a key file that contains the address of a key in a token; `undefined` for any other text. */
 export function tokenKeyOf(text: string): EcKeyPair | undefined {
   return isPkcs11Uri(textArgument(text, 'text').trim()) ? openPrivateKey(text) : undefined
 }

@@ -8,7 +8,7 @@ import { isAboutPin, isWrongPin, meaningOf, ReturnCode } from './return-codes.ts
 import { findToken, type PinState, pinStateOf, type Token } from './slots.ts'
 import type { Pkcs11Key } from './uri.ts'
 
-/** More than the largest curve needs. */
+/** Size of the buffer for a public key from a token: more than the largest curve needs. */
 const EC_POINT_BYTES = 256
 const SIGNATURE_BYTES = 64
 const SECRET_BYTES = 32
@@ -53,7 +53,7 @@ const ECDSA: Item = { type: 0x1041, value: null, length: 0 }
 /** A key that signs. */
 export interface SecretKey {
   readonly handle: bigint
-  /** Only for a key that needs it for each signature. */
+  /** The PIN, only for a key that needs it for each signature. */
   readonly pin: Uint8Array | undefined
 }
 
@@ -70,7 +70,7 @@ export class TokenSession {
   readonly #module: Cryptoki
   readonly token: Token
   readonly #handle: bigint
-  /** A refused PIN is not tried again, because the token would lock it. */
+  /** The error of a refused PIN. It is kept so that the PIN is not tried again, because the token would lock it. */
   #refusal: WrongPinError | undefined
   /** Whether the token has called the PIN of this session wrong. */
   hasWrongPin = false
@@ -81,7 +81,7 @@ export class TokenSession {
     this.#handle = handle
   }
 
-  /** Throws `CRYPTO_KEY_MODULE` or `CRYPTO_KEY_NOT_FOUND`. */
+  /** Opens a session with the token of a key. Throws `CRYPTO_KEY_MODULE` or `CRYPTO_KEY_NOT_FOUND`. */
   static open(place: Pkcs11Key, isWriting = false): TokenSession {
     const module = Cryptoki.load(place.module)
     const token = findToken(module, place)
@@ -95,7 +95,7 @@ export class TokenSession {
     return pinStateOf(this.#module, this.token.slot)
   }
 
-  /** Throws `CRYPTO_WRONG_PIN`. */
+  /** Logs in as the user of the token. Throws `CRYPTO_WRONG_PIN`. */
   logIn(pin: string): void {
     const bytes = utf8(pin)
     this.#assertLogin(this.#module.callNow('C_Login', this.#handle, USER, bytes, bytes.length))
@@ -144,14 +144,14 @@ export class TokenSession {
     module.runNow('C_GenerateKeyPair', this.#handle, [EC_KEY_PAIR], ...templates, ...handles)
   }
 
-  /** Throws `CRYPTO_KEY_NOT_FOUND`. */
+  /** Finds a secret key in the token by its label or id. Throws `CRYPTO_KEY_NOT_FOUND`. */
   findSecretKey(name: KeyName, pin: string): SecretKey {
     const handle = this.#only('private', name, this.#find('private', name))
     const needsPin = this.#hasFlag(handle, Attribute.alwaysAuthenticate)
     return { handle, pin: needsPin ? utf8(pin) : undefined }
   }
 
-  /** Old modules do not know every attribute. */
+  /** Whether a key has a boolean attribute set. An error counts as `false`, because old modules do not know every attribute. */
   #hasFlag(key: bigint, type: number): boolean {
     const value = new Uint8Array(1)
     const flag = itemOf(type, value)
@@ -159,7 +159,7 @@ export class TokenSession {
     return code === ReturnCode.ok && value[0] !== 0
   }
 
-  /** Throws `CRYPTO_KEY_NOT_FOUND`. */
+  /** Finds the handle of a public key by its label or id. Throws `CRYPTO_KEY_NOT_FOUND`. */
   findPublicKey(name: KeyName): bigint {
     const found = this.#find('public', name)
     if (found.length > 0 || name.id === undefined) return this.#only('public', name, found)
@@ -168,7 +168,7 @@ export class TokenSession {
     return this.#only('public', byId, this.#find('public', byId))
   }
 
-  /** Up to two keys. */
+  /** The handles of up to two keys of a class that have this label and id. */
   #find(kind: keyof typeof KeyClass, { key, id }: KeyName): readonly bigint[] {
     const module = this.#module
     const wanted = [itemOf(Attribute.class, module.ulongs(KeyClass[kind]))]
@@ -211,7 +211,7 @@ export class TokenSession {
     )
   }
 
-  /** r || s with any s. */
+  /** Signs a digest in the token. Returns r || s, where s may be high or low. */
   async sign({ handle, pin }: SecretKey, digest: Uint8Array): Promise<Uint8Array> {
     if (this.#refusal !== undefined) throw this.#refusal
     const module = this.#module
@@ -298,7 +298,7 @@ export class TokenSession {
     }
   }
 
-  /** `C_Sign` is also called after a failed login, because only it ends the operation. */
+  /** Throws for a failed login or signature. `C_Sign` is also called after a failed login, because only it ends the operation. */
   #assertSigned(code: number, login: number = ReturnCode.ok): void {
     this.#assertLogin(login)
     if (code !== ReturnCode.ok) this.#module.fail('C_Sign', code)

@@ -15,7 +15,7 @@ export interface Pkcs11SignerOptions extends Pkcs11Key {
 /** A signer with an open session. */
 export interface Pkcs11Signer extends Signer, BlockingSigner {
   sign(digest: Uint8Array): Promise<Uint8Array>
-  /** Blocks this thread. Fails while {@link sign} runs, because a session makes one signature at a time. */
+  /** Signs a digest and blocks this thread. Fails while {@link sign} runs, because a session makes one signature at a time. */
   signNow(digest: Uint8Array): Uint8Array
   /** Ends the session with the token. */
   close(): Promise<void>

@@ -8,13 +8,13 @@ import type { Cryptoki } from './cryptoki.ts'
 import { ReturnCode } from './return-codes.ts'
 import type { Pkcs11Key, TokenAttribute } from './uri.ts'
 
-/** More than `CK_INFO`, `CK_SLOT_INFO` and `CK_TOKEN_INFO` have on any platform. */
+/** Size of the buffer for `CK_INFO`, `CK_SLOT_INFO` and `CK_TOKEN_INFO`: more than they have on any platform. */
 const INFO_BYTES = 256
-/** In `CK_TOKEN_INFO`, after its four texts. */
+/** Position of the flags in `CK_TOKEN_INFO`, after its four texts. */
 const FLAGS_AT = 96
 const TOKEN_INITIALIZED = 0x400n
 const USER_PIN_LOCKED = 0x4_00_00n
-/** `CKF_USER_PIN_COUNT_LOW` and `CKF_USER_PIN_FINAL_TRY`. */
+/** The flags by which a token shows wrong PINs: `CKF_USER_PIN_COUNT_LOW` and `CKF_USER_PIN_FINAL_TRY`. */
 const USER_PIN_FAILURES = 0x3_00_00n
 
 export interface PinState {
@@ -31,7 +31,10 @@ export interface Token {
   readonly has: Readonly<Record<string, string>>
 }
 
-/** Throws `CRYPTO_KEY_NOT_FOUND`. Without a label only one token may match, because a wrong PIN can lock another. */
+/**
+ * Finds a token by its label and attributes, or throws `CRYPTO_KEY_NOT_FOUND`. Without a label only one token may match, because a wrong
+ * PIN can lock another.
+ */
 export function findToken(
   module: Cryptoki,
   { token, tokenAttributes = {} }: Pick<Pkcs11Key, 'token' | 'tokenAttributes'>,
@@ -130,7 +133,7 @@ function libraryAttributes(module: Cryptoki): Attributes {
   }
 }
 
-/** Texts are padded with spaces, and by some modules with zeros. */
+/** Reads a text field of a PKCS#11 structure without its padding: spaces, and in some modules zeros. */
 function textAt(info: Uint8Array, start: number, length: number): string {
   return fromUtf8(info.subarray(start, start + length))
     .replaceAll('\0', ' ')

@@ -10,9 +10,9 @@ export interface TokenCall {
   readonly operation: 'generate' | 'open' | 'sign' | 'derive' | 'close'
   /** The digest to sign, the public key to derive with, or the address of the model for a new key. */
   readonly input: Uint8Array
-  /** With them, `derive` encrypts these blocks instead of returning the secret. */
+  /** Blocks that `derive` encrypts with the secret, instead of returning the secret. */
   readonly blocks?: Uint8Array | undefined
-  /** The key that the token had at first. */
+  /** The public key that the token had at this address at first. */
   readonly publicKey: Uint8Array | undefined
   /** The value of `BCOS_TS_PIN`. */
   readonly pin: string | undefined
@@ -23,18 +23,18 @@ export type TokenAnswer = { readonly result: Uint8Array } | { readonly error: Pl
 export interface RelayRequest {
   readonly call: TokenCall
   readonly module: string
-  /** A module reads its own variables, so its process gets those of the caller. */
+  /** The environment variables of the caller, for the process of the module. A module reads variables of its own. */
   readonly env: Readonly<Record<string, string | undefined>> | undefined
   readonly deadlineMs: number
   /** Whether the caller serves others, and therefore must not wait for a key that has failed. */
   readonly isServing: boolean
-  /** Gets the length of the serialised answer in its first four bytes, and the answer after them. */
+  /** Shared memory for the serialised answer: its length in the first four bytes, and the answer after them. */
   readonly mailbox: SharedArrayBuffer
 }
 
 /** What all threads of a process know about its relay. */
 interface RelayState {
-  /** Identifies the channel for requests. It is 0 until the relay listens. */
+  /** The id of the relay's channel for requests. It is 0 until the relay listens. */
   readonly id: Int32Array
   readonly failingKeys: Int32Array
   readonly failures: Int32Array
@@ -47,7 +47,7 @@ interface RelayState {
 const MODULES_MAX = 16
 let state: RelayState | undefined
 
-/** Threads that start after the first call share it. */
+/** The state of the relay in shared memory. Threads that start after the first call share it. */
 export function relayState(): RelayState {
   state ??= {
     id: shared('id'),

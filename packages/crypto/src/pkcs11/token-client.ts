@@ -13,14 +13,14 @@ import { openChannel, type RelayRequest, relayState, type TokenAnswer } from './
 import { runTokenCall } from './token-connection.ts'
 
 const MAILBOX_BYTES = 16_384
-/** The relay answers at the deadline. A caller waits this much longer in case the relay has ended. */
+/** How much longer than the deadline a caller waits, in case the relay has ended. The relay itself answers at the deadline. */
 const RELAY_MARGIN_MS = 1000
-/** The relay thread gets this long to start, also on an overloaded machine. */
+/** Time limit for the start of the relay thread, long enough for an overloaded machine. */
 const START_MS = 120_000
 
 let hasWarned = false
 
-/** Throws the error of the token, or `CRYPTO_KEY_MODULE` after the deadline. */
+/** Sends a call to a token and blocks for the answer. Throws the error of the token, or `CRYPTO_KEY_MODULE` after the deadline. */
 export function callToken(
   request: Omit<RelayRequest, 'mailbox' | 'env'>,
   clock: Clock = monotonicClock,
@@ -64,7 +64,7 @@ export function tokenStatus(): {
   }
 }
 
-/** Returns the id of its channel. */
+/** Starts the relay thread, and returns the id of its channel. */
 function startRelay(module: string): number | undefined {
   const entry = relayProgram()
   if (entry === undefined) return undefined
@@ -84,7 +84,7 @@ function startRelay(module: string): number | undefined {
   return id
 }
 
-/** `undefined` in a bundle, which has no files beside it. */
+/** The file with the program of the relay thread; `undefined` in a bundle, which has no files beside it. */
 function relayProgram(): URL | undefined {
   // In a bundle in CommonJS, `import.meta` is empty. The path also leads from the sources to the built file.
   const entry = import.meta.url && new URL('../../dist/pkcs11/token-relay.js', import.meta.url)
@@ -101,6 +101,6 @@ function endProcess(pid: number): void {
   try {
     if (pid > 0) process.kill(pid, 'SIGKILL')
   } catch {
-    // It has ended already.
+    // The process has ended already.
   }
 }

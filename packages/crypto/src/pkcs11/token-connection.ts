@@ -24,7 +24,7 @@ import { type SecretKey, TokenSession } from './session.ts'
 import type { TokenCall } from './token-call.ts'
 import { type Pkcs11Uri, readPkcs11Uri } from './uri.ts'
 
-/** A token that has not failed before gets this long. SoftHSM, for one, hides a token while another process logs in. */
+/** How long a call is retried for a token that has not failed before. SoftHSM, for one, hides a token while another process logs in. */
 const RETRY_FOR_MS = 2000
 const RETRY_MS = 50
 
@@ -74,7 +74,10 @@ class TokenConnection {
     }
   }
 
-  /** Tries the present session, a new one, and a fresh start of the module, without which some do not see their token again. */
+  /**
+   * Retries a call with the present session, with a new one, and after a restart of the module. Some modules do not see their token again
+   * without a restart.
+   */
   #retry(call: TokenCall): Uint8Array {
     const endMs = this.#clock.nowMs() + (this.#hasFailed ? 0 : RETRY_FOR_MS)
     for (let step = this.#open === undefined ? 1 : 0; ; step++) {
@@ -82,7 +85,7 @@ class TokenConnection {
         this.#open ??= this.#connect(call)
         return this.#attempt(call, this.#open)
       } catch (error) {
-        // A card asks for the PIN at each signature.
+        // A card asks for the PIN at each signature, so the failure can be a refused PIN.
         if (this.#open !== undefined) this.#guard.noteRefusal(this.#open.session)
         this.#disconnect()
         const canPass = [KeyModuleError, KeyNotFoundError, ForeignSignatureError].some(

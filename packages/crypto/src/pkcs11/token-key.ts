@@ -24,7 +24,7 @@ export class TokenKey {
   #publicKey: Uint8Array | undefined
   #deadlineMs: number | undefined
 
-  /** Throws `CRYPTO_INVALID_KEY_URI`. */
+  /** `address` is a `pkcs11:` URI. Throws `CRYPTO_INVALID_KEY_URI` for an invalid one. */
   constructor(address: string) {
     this.address = address
     const { module, pinFile = module, sm2Mechanism, deadlineMs = 0 } = readPkcs11Uri(address)
@@ -38,7 +38,7 @@ export class TokenKey {
     this.curve = sm2Mechanism === undefined ? 'secp256k1' : 'sm2'
   }
 
-  /** Asks the token only once. Throws the errors of `openPkcs11Signer`. */
+  /** The public key, for which the token is asked only once. Throws the errors of `openPkcs11Signer`. */
   readPublicKey(): Uint8Array {
     this.#publicKey ??= this.#call({ operation: 'open', input: NOTHING })
     return this.#publicKey
@@ -49,24 +49,24 @@ export class TokenKey {
     this.#call({ operation: 'generate', input: utf8(model) })
   }
 
-  /** Throws `CRYPTO_KEY_MODULE`. */
+  /** Signs in the token: a digest with ECDSA, or a message with SM2. Throws `CRYPTO_KEY_MODULE`. */
   sign(data: Uint8Array): Uint8Array {
     data = bytesArgument(data, 'data')
     const isSm2 = this.curve === 'sm2'
     return this.signDigest(isSm2 ? sm3(concatBytes(sm2Z(this.readPublicKey()), data)) : data)
   }
 
-  /** Throws `CRYPTO_KEY_MODULE`. */
+  /** Signs a digest in the token, without hashing it again. Throws `CRYPTO_KEY_MODULE`. */
   signDigest(digest: Uint8Array): Uint8Array {
     return this.#use({ operation: 'sign', input: digestArgument(digest) })
   }
 
-  /** Throws `CRYPTO_KEY_MODULE`. */
+  /** The ECDH secret of this key and a public key, computed in the token. Throws `CRYPTO_KEY_MODULE`. */
   derive(publicKey: Uint8Array): Uint8Array {
     return this.#use({ operation: 'derive', input: publicKeyArgument(publicKey) })
   }
 
-  /** Throws `CRYPTO_KEY_MODULE`. */
+  /** Encrypts blocks in the token, with the ECDH secret of this key and a public key. Throws `CRYPTO_KEY_MODULE`. */
   deriveAndEncrypt(publicKey: Uint8Array, blocks: Uint8Array): Uint8Array {
     // A token may not check the point, and one of another curve would reveal a part of the key.
     const input = readPoint(this.curve, Uint8Array.of(4, ...publicKeyArgument(publicKey)))

@@ -16,5 +16,5 @@ function answerOf(call: TokenCall): TokenAnswer {
 
 process.on('message', (call: TokenCall) => process.send?.(answerOf(call)))
 process.on('disconnect', () => process.exit(0))
-// A terminal and systemd signal all processes at once, but the parent may sign while it stops.
+// Signals are ignored: a terminal and systemd signal all processes at once, but the parent may sign while it stops.
 for (const signal of ['SIGINT', 'SIGTERM']) process.on(signal, () => {})

@@ -6,7 +6,7 @@ import { messageOf, plainErrorOf, type Timers } from '@bcos-ts/common/internal'
 import { KeyModuleError } from '../errors.ts'
 import type { RelayRequest, TokenAnswer, TokenCall } from './token-call.ts'
 
-/** The process of a module that takes longer for a call is replaced. The clients of network HSMs give up after about 20 s. */
+/** Time limit for a call, after which the process of the module is replaced. The clients of network HSMs give up after about 20 s. */
 const HUNG_MS = 30_000
 /** The pause between the trial signatures of a key that has failed. */
 const TRIAL_MS = 500
@@ -40,7 +40,7 @@ interface Job {
 export class TokenQueue {
   readonly #init: TokenQueueInit
   readonly #waiting = new Set<Job>()
-  /** By address: the answer that a thread which opens the key later gets, whatever the state of the token. */
+  /** The public key of each address, as the answer that a thread which opens the key later gets, whatever the state of the token. */
   readonly #publicKeys = new Map<string, TokenAnswer>()
   /** By address: the last failure of a key that has not signed in time since. */
   readonly #failures = new Map<string, TokenAnswer>()
@@ -89,7 +89,7 @@ export class TokenQueue {
     })
   }
 
-  /** Replies once, at the deadline at the latest. */
+  /** Queues a call, and replies to it exactly once, at its deadline at the latest. */
   #run({ call, deadlineMs }: Request, reply: Reply): void {
     let isLate = false
     const cancel = this.#init.timers.after(deadlineMs, () => {

@@ -26,7 +26,7 @@ export interface Pkcs11Key {
   readonly module: string
   /** Label of the token. Empty for the only token that matches `tokenAttributes`. */
   readonly token: string
-  /** All of them must match. `slot-id` is decimal, and `library-version` is `major.minor`. */
+  /** Further attributes that select the token. All of them must match. `slot-id` is decimal, and `library-version` is `major.minor`. */
   readonly tokenAttributes?: Readonly<Partial<Record<TokenAttribute, string>>>
   /** Label of the key pair. It can be empty when there is an `id`. */
   readonly key: string
@@ -58,7 +58,7 @@ export function isPkcs11Uri(text: string): boolean {
   return text.startsWith(SCHEME)
 }
 
-/** Throws `CRYPTO_INVALID_KEY_URI`. The error never contains the address, because someone may have written a PIN into it. */
+/** Parses a `pkcs11:` URI, or throws `CRYPTO_INVALID_KEY_URI`. The error never contains the URI, because someone may have written a PIN into it. */
 export function readPkcs11Uri(uri: string): Pkcs11Uri {
   if (!isPkcs11Uri(uri)) throw new InvalidKeyUriError(`it does not start with ${SCHEME}`)
   const [path = '', query = ''] = uri.slice(SCHEME.length).split(/\?(.*)/s)
@@ -95,7 +95,7 @@ export function readPkcs11Uri(uri: string): Pkcs11Uri {
   }
 }
 
-/** The process of a module is replaced after 30 s. */
+/** The highest `x-deadline` in a URI. It is below the 30 s after which the process of a module is replaced. */
 const DEADLINE_SECONDS_MAX = 25
 
 function deadlineOf(text: string | undefined): Pick<Pkcs11Uri, 'deadlineMs'> {
@@ -113,7 +113,7 @@ function sm2MechanismOf(text: string | undefined): Pick<Pkcs11Uri, 'sm2Mechanism
   throw new InvalidKeyUriError('x-sm2-mechanism is not a hexadecimal number such as 0x80000001')
 }
 
-/** The values are not decoded yet. */
+/** Splits the path or the query of a URI into attributes. Their values are not decoded yet. */
 function attributesOf(text: string, separator: string): ReadonlyMap<string, string> {
   const attributes = new Map<string, string>()
   for (const part of text.split(separator)) {
@@ -144,7 +144,7 @@ function normalised(name: TokenAttribute, value: string): string {
   return name === 'slot-id' ? `${BigInt(first)}` : `${Number(first)}.${Number(minor)}`
 }
 
-/** An id is any bytes, not text. */
+/** Decodes a percent-encoded value to bytes, because the id of a key is any bytes, not text. */
 function bytesOf(value: string): Uint8Array {
   const pieces = value.split(/%([\da-f]{2})/i)
   return concatBytes(

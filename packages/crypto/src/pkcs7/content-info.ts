@@ -17,7 +17,7 @@ import { berToDer } from '../key-file/ber.ts'
 /** The object identifiers: those of GB/T 35275, which gmsm verifies, or those of PKCS#7 and CMS, which Bouncy Castle verifies. */
 export type MessageOids = 'national' | 'cms'
 
-/** Both families give a type the same last number. */
+/** The prefixes of the two families of object identifiers. Both families give a content type the same last number. */
 const FAMILIES = { national: '1.2.156.10197.6.1.4.2', cms: '1.2.840.113549.1.7' } as const
 const TYPES = { data: 1, signed: 2, enveloped: 3, signedAndEnveloped: 4 } as const
 type ContentType = keyof typeof TYPES
@@ -85,7 +85,7 @@ export function readContentInfo(
   return body
 }
 
-/** `decodePem` is made for keys, and limits the length of its text. */
+/** The bytes of a message in binary or in any text form. It does not use `decodePem`, which is made for keys and limits the length of its text. */
 function binaryOf(message: Uint8Array | string): Uint8Array {
   if (typeof message !== 'string') {
     const bytes = bytesArgument(message, 'message')

@@ -36,7 +36,7 @@ import {
 } from './party.ts'
 
 const SM2_ENCRYPTION = '1.2.156.10197.1.301.3'
-/** Libraries also name SM2 encryption by the curve, by the key agreement, and by its variant with SM3. */
+/** The accepted identifiers of SM2 encryption. Libraries also name it by the curve, by the key agreement, and by its variant with SM3. */
 const KEY_CIPHERS = [SM2_ENCRYPTION, OID.sm2, '1.2.156.10197.1.301.2', '1.2.156.10197.1.301.3.2.1']
 const SM4 = '1.2.156.10197.1.104'
 const SM4_ECB = '1.2.156.10197.1.104.1'
@@ -51,8 +51,8 @@ export interface SealEnvelopeOptions {
   /** The format of the encrypted key. The SM2 cipher of Bouncy Castle reads `c1c2c3`. @default 'asn1' */
   readonly keyFormat?: Sm2CipherFormat
   /**
-   * `cfca` writes as the SADK of CFCA does: it names recipients by key id, names the cipher SM4 without its mode, and
-   * leaves out the first byte 04 of a key in the format `c1c2c3` or `c1c3c2`.
+   * The conventions that the envelope follows. `cfca` writes as the SADK of CFCA does: it names recipients by key id, names the cipher SM4
+   * without its mode, and leaves out the first byte 04 of a key in the format `c1c2c3` or `c1c3c2`.
    * @default 'standard'
    */
   readonly profile?: 'standard' | 'cfca'
@@ -63,7 +63,7 @@ export interface SealEnvelopeOptions {
   readonly recipientId?: 'issuerAndSerial' | 'keyId'
   /** @default systemRandom */
   readonly random?: RandomSource
-  /** Portable code by default. */
+  /** The implementations of the algorithms. Portable code by default. */
   readonly engines?: Pkcs7Engines
 }
 
@@ -72,7 +72,7 @@ const OPTIONS = ['recipients', 'oids', 'keyFormat', 'profile', 'recipientId', 'r
 /** The recipient who opens an envelope. */
 export interface OpenEnvelopeOptions {
   readonly recipient: CertifiedKeys
-  /** Portable code by default. */
+  /** The implementations of the algorithms. Portable code by default. */
   readonly engines?: Pkcs7Engines
 }
 
@@ -174,7 +174,7 @@ function encryptedKeyOf(list: DerReader, certificate: Certificate): Uint8Array {
   )
 }
 
-/** `iv` is `undefined` for ECB. */
+/** Reads the encrypted content of an envelope and its IV, which is `undefined` for ECB. */
 function readEncryptedContent(info: DerReader) {
   readDataType(info)
   const { oid, parameters } = readAlgorithm(info, 'the cipher', [OID.sm4Cbc, SM4_ECB, SM4])

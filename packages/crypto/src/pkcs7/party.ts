@@ -64,7 +64,7 @@ export function assertCertifiedKeys(party: CertifiedKeys, purpose?: keyof typeof
     throw new InvalidKeyError('SM2', 'the certificate belongs to another key')
 }
 
-/** IssuerAndSerialNumber. */
+/** Writes the IssuerAndSerialNumber that names a certificate. */
 export function writeIdentifier({ issuer, serialNumber }: Certificate): Uint8Array {
   return der.sequence(issuer.der, der.integer(serialNumber))
 }

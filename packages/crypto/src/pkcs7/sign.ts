@@ -39,7 +39,7 @@ import { areSignedAttributes } from './signed-data.ts'
 
 /** The signers, and the form of the message. */
 export interface SignMessageOptions {
-  /** One or more. */
+  /** The keys and certificates of one or more signers. */
   readonly signers: readonly CertifiedKeys[]
   /** The authorities between the signers and the root. The message carries them, beside the signers' certificates. */
   readonly intermediates?: readonly Certificate[]
@@ -55,7 +55,7 @@ export interface SignMessageOptions {
   readonly atMs?: number
   /** @default 'national' */
   readonly oids?: MessageOids
-  /** Portable code by default. */
+  /** The implementations of the algorithms. Portable code by default. */
   readonly engines?: Pkcs7Engines
 }
 
@@ -97,7 +97,7 @@ export function signMessage(content: Uint8Array, options: SignMessageOptions): B
     )
   for (const signer of signers) assertCertifiedKeys(signer, 'signing')
 
-  // Such a signature would also be valid for the content whose digest the bytes name.
+  // A signature over bytes in the form of signed attributes would also be valid for the content whose digest they name.
   if (!hasAttributes && areSignedAttributes(content))
     throw new InvalidArgumentError(
       'content',
@@ -134,7 +134,7 @@ export function signMessage(content: Uint8Array, options: SignMessageOptions): B
   return writeContentInfo('signed', oids, body)
 }
 
-/** A message that carries no certificate has no such field. */
+/** Writes the field with the certificates of a signed message. A message that carries no certificate has no such field. */
 function writeCertificates(options: SignMessageOptions): Uint8Array {
   const { signers, intermediates = [], hasSignerCertificates = true } = options
   assertChoice(hasSignerCertificates, 'hasSignerCertificates', [true, false])

@@ -17,7 +17,7 @@ import {
 } from './content-info.ts'
 import { type CertificateFinder, readIdentifier } from './party.ts'
 
-/** Libraries disagree about the identifiers of the same algorithms. */
+/** The accepted identifiers of SM3 and of SM2 signatures. Libraries disagree about the identifiers of the same algorithms. */
 const DIGESTS = [OID.sm3, `${OID.sm3}.1`]
 const SIGNATURES = [SM2_SIGNATURE, OID.sm2WithSm3, OID.sm2]
 
@@ -36,10 +36,10 @@ export interface SignerInfo {
 }
 
 interface SignedData {
-  /** `undefined` for a detached signature. */
+  /** The signed content; `undefined` for a detached signature. */
   readonly content: Uint8Array | undefined
   readonly certificates: readonly Certificate[]
-  /** Why the first of the other carried certificates cannot be read. That matters only if a certificate is missing. */
+  /** The error of the first carried certificate that cannot be read. It matters only if a certificate is missing. */
   readonly unreadable: CryptoError | undefined
   readonly signerInfos: readonly SignerInfo[]
 }

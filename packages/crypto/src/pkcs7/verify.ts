@@ -41,7 +41,7 @@ export interface VerifyMessageOptions {
   readonly checksContentType?: boolean
   /** The algorithms with which authorities may sign certificates. @default ecVerifiers */
   readonly verifiers?: readonly CertificateVerifier[]
-  /** Portable code by default. */
+  /** The implementations of the algorithms. Portable code by default. */
   readonly engines?: Pkcs7Engines
 }
 
@@ -57,7 +57,7 @@ export interface VerifiedSigner {
 /** The content of a message, and who has signed it. */
 export interface VerifiedMessage {
   readonly content: Bytes
-  /** Each key appears once. Anybody can remove a signature from a message, so check for all that you require. */
+  /** The verified signers, each key once. Anybody can remove a signature from a message, so check for all that you require. */
   readonly signers: readonly [VerifiedSigner, ...VerifiedSigner[]]
 }
 
@@ -151,7 +151,7 @@ function trustOf(options: VerifyMessageOptions = {}) {
       'must have a certificate, because anybody can sign with a self-made one',
     )
   }
-  // No certificate expires at NaN.
+  // With NaN as the time, no certificate would count as expired.
   if (!Number.isFinite(atMs))
     throw new InvalidArgumentError('atMs', 'must be a number of milliseconds')
   const { checksContentType = true } = options
@@ -172,7 +172,7 @@ function missingSigner(unreadable: CryptoError | undefined): MessageSignatureErr
   return new MessageSignatureError(unreadable ? `${reason}; ${noteOn(unreadable)}` : reason)
 }
 
-/** An issuer can be missing because its certificate in the message cannot be read. */
+/** Adds a note about an unreadable certificate of the message to the error for an unknown issuer, which may be that certificate. */
 function withUnreadable(
   error: unknown,
   signer: Certificate,

@@ -27,14 +27,14 @@ interface EcdsaExports {
 
 /** Number of signatures that the module recovers in one call. */
 const CHUNK = 32
-/** Maximum number of signatures that it verifies together. */
+/** Maximum number of signatures that the module verifies together. */
 const TOGETHER = 256
 /** Random bytes per signature. A forged batch passes with a probability of 2^-128. */
 const RANDOM_BYTES = 16
 /** The module's result for a signer without a precomputed table. */
 const UNKNOWN = 2
 
-/** Verification only: WebAssembly never receives secret keys. */
+/** The ECDSA engine in WebAssembly. It only recovers and verifies: WebAssembly never receives secret keys. */
 export type WasmEcdsa = EcdsaVerifier & EcdsaKnownSigners & EcdsaBatchVerifier
 
 function engineOf(exports: EcdsaExports): WasmEcdsa {
@@ -119,7 +119,7 @@ export function wasmEcdsa(): WasmEcdsa | undefined {
   return exports && engineOf(exports)
 }
 
-/** The same, compiled asynchronously, for the main thread of a browser. */
+/** Recovery on secp256k1 in WebAssembly, compiled asynchronously for the main thread of a browser. */
 export async function loadWasmEcdsa(): Promise<WasmEcdsa | undefined> {
   const exports = await source.load()
   return exports && engineOf(exports)

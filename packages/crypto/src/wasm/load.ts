@@ -12,7 +12,7 @@ export interface WasmSource<TExports> {
    * synchronously, which some browsers refuse on the main thread above 4 KB. Use `load` there.
    */
   instance(): TExports | undefined
-  /** The same with asynchronous compilation. */
+  /** A new instance like that of `instance`, but compiled asynchronously. */
   load(): Promise<TExports | undefined>
 }
 
@@ -40,7 +40,7 @@ export function wasmSource<TExports>(base64: string): WasmSource<TExports> {
       try {
         return instantiate(api, compiled ?? new api.Module(decode(base64)))
       } catch {
-        // A content security policy or a limit of the main thread.
+        // A content security policy or a limit of the main thread forbids the compilation.
         return undefined
       }
     },

@@ -24,7 +24,7 @@ export function wasmPointSums(): PointSums | undefined {
   return exports && engineOf(exports)
 }
 
-/** The same, compiled asynchronously, for the main thread of a browser. */
+/** Sums of points in WebAssembly, compiled asynchronously for the main thread of a browser. */
 export async function loadWasmPointSums(): Promise<PointSums | undefined> {
   const exports = await source.load()
   return exports && engineOf(exports)

@@ -20,10 +20,10 @@ interface Sm2Exports {
 
 /** Number of signatures per call. */
 const CHUNK = 32
-/** r, s and the key. */
+/** Size of one signature in a batch: r, s and the public key. */
 const ITEM_BYTES = 128
 
-/** Verification only: WebAssembly never receives secret keys. */
+/** The SM2 engine on an instance of the module. It only verifies: WebAssembly never receives secret keys. */
 function engineOf(exports: Sm2Exports): Sm2Verifier {
   exports.prepare()
   const memory = new Uint8Array(exports.memory.buffer)
@@ -71,7 +71,7 @@ export function wasmSm2(): Sm2Verifier | undefined {
   return exports && engineOf(exports)
 }
 
-/** The same, compiled asynchronously, for the main thread of a browser. */
+/** SM2 verification in WebAssembly, compiled asynchronously for the main thread of a browser. */
 export async function loadWasmSm2(): Promise<Sm2Verifier | undefined> {
   const exports = await source.load()
   return exports && engineOf(exports)

@@ -33,9 +33,9 @@ interface GcmExports {
 const TEXT_BYTES = 65_536
 const BLOCK_BYTES = 16
 const KEY_BYTES = 16
-/** Messages up to this length are processed in the text buffer, between two blocks. */
+/** Maximum length of a message that is processed in the text buffer, where a block precedes it and one follows. */
 const SHORT_BYTES = TEXT_BYTES - 2 * BLOCK_BYTES
-/** What the module keeps for a key, and the part without authentication. */
+/** Size of the state that the module keeps for a key, and of the part of it that is not for authentication. */
 const STATE_BYTES = 10_256
 const ROUND_KEYS_BYTES = 2048
 
@@ -127,7 +127,7 @@ class GcmModule {
     return sealed
   }
 
-  /** `open` for the same messages. */
+  /** `open` for messages that fit into the text buffer. */
   open(state: Uint8Array, { nonce, text, associated }: ShortMessage): Uint8Array {
     const cipherText = messageOf(text)
     const { length } = cipherText
@@ -143,7 +143,7 @@ class GcmModule {
     return this.#textOf(length).slice()
   }
 
-  /** What is behind the first block of the text buffer. */
+  /** A view of the text behind the first block of the text buffer. */
   #textOf(length: number): Uint8Array {
     const at = this.#textAt + BLOCK_BYTES
     return this.#memory.subarray(at, at + length)
@@ -172,7 +172,7 @@ class GcmModule {
 interface ShortMessage {
   readonly nonce: Uint8Array
   readonly text: Uint8Array
-  /** One block at most. */
+  /** The associated data: one block at most. */
   readonly associated: Uint8Array
 }
 

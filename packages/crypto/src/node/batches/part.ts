@@ -6,16 +6,16 @@ import type { SignatureBatch, SignedBatch, Signers } from '../../signature-batch
 import type { BatchSuite, SuiteName } from '../../suite.ts'
 import type { Operation } from './sharing.ts'
 
-/** With keys, its signatures are verified. Without, their signers are recovered. */
+/** The part of a batch that one thread computes. With keys, its signatures are verified. Without, their signers are recovered. */
 export type Part = SignatureBatch | SignedBatch
 
-/** A verification has only `valid`. */
+/** The result for a part of a batch. That of a verification has only `valid`. */
 export interface PartResult extends Partial<Signers> {
   readonly valid: Uint8Array
   readonly spentMs: number
 }
 
-/** What a thread offers. */
+/** The functions of a thread that computes signatures. */
 export interface BatchWorker {
   compute(part: Part): PartResult
 }
@@ -27,7 +27,7 @@ const SMALLEST_PARTS: Readonly<Record<SuiteName, Readonly<Record<Operation, numb
   guomi: { recover: 64, verify: 64 },
 }
 
-/** Signatures that the widest engine computes at once. Fewer take the same time. */
+/** Number of signatures that the widest engine computes at once. Fewer take the same time. */
 const LANES = 8
 
 /** Rounds a number of signatures up to the lanes that they occupy. */

@@ -1,11 +1,11 @@
-/** Threads are worthwhile while a signature takes at most this many times as long there as on this thread. */
+/** The slowdown up to which threads are worthwhile: a signature may take this many times as long on them as on the calling thread. */
 const PAYS_BELOW = 3
 /** Delay of threads that is ignored, ms: a full collection or a compaction can occupy the cores for that long. Fast batches make up for it. */
 const GRACE_MS = 100
 /** Pause after a batch that was not worthwhile. Doubles every time. */
 const REST_FIRST_MS = 1000
 const REST_MAX_MS = 60_000
-/** Batches per kind that this thread computes to measure the cost of a signature. */
+/** Number of batches per kind of work that the calling thread computes to measure the cost of a signature. */
 export const MEASUREMENTS = 4
 
 /** Kind of work. Recovery can cost several times as much as verification. */
@@ -41,19 +41,19 @@ export class Sharing {
     return this.#nowMs() >= this.#restUntilMs
   }
 
-  /** The cost on this thread must be known first, for comparison. */
+  /** Whether the cost of an operation on this thread has been measured. It must be known before threads are used, for comparison. */
   isMeasured(operation: Operation): boolean {
     return this.#costs[operation].measured >= MEASUREMENTS
   }
 
-  /** This thread has computed `count` signatures in this many milliseconds. */
+  /** Records that this thread has computed `count` signatures in `tookMs`. */
   noteInline(operation: Operation, count: number, tookMs: number): void {
     const cost = this.#costs[operation]
     cost.leastMs = Math.min(cost.leastMs, tookMs / count)
     cost.measured += 1
   }
 
-  /** Threads have computed `count` signatures in this total time. */
+  /** Records that other threads have computed `count` signatures in the total time `tookMs`. */
   noteShared(operation: Operation, count: number, tookMs: number): void {
     const allowedMs = PAYS_BELOW * this.#costs[operation].leastMs * count
     this.#delayMs = Math.max(0, this.#delayMs + tookMs - allowedMs)

@@ -20,14 +20,14 @@ import {
 } from './part.ts'
 import { type Operation, Sharing } from './sharing.ts'
 
-/** More threads would only wait for the one that fills the batches. */
+/** Maximum number of signature threads. More would only wait for the thread that fills the batches. */
 const THREADS_MAX = 8
-/** For fewer signatures, waking a thread costs more than it saves. */
+/** Minimum size of a batch for other threads. For fewer signatures, waking a thread costs more than it saves. */
 const SMALLEST_SHARED = 8
-/** From this many cores on, the calling thread limits a node, so threads get all but single signatures. */
+/** Number of cores from which the other threads get everything but single signatures, because the calling thread then limits a node. */
 const PIPELINE_CORES = 4
 
-/** The threads that share the verification of many signatures. */
+/** Options for the threads that share the verification of many signatures. */
 export interface SignatureBatchesOptions {
   /** Threads in addition to this one. Default: one for every two planned cores, at most 8. */
   readonly threads?: number
@@ -35,7 +35,7 @@ export interface SignatureBatchesOptions {
   readonly cores?: number | undefined
   /** The compiled `batch-worker.js`. Needed only when uncompiled sources run. */
   readonly workerFile?: URL
-  /** Milliseconds that never go back. @default performance.now */
+  /** A clock in milliseconds that never goes back. @default performance.now */
   readonly nowMs?: () => number
 }
 
@@ -57,19 +57,19 @@ export function createSignatureBatches(
   return new ThreadedBatches(suite, { ...options, threads }, cores >= PIPELINE_CORES)
 }
 
-/** A thread has a queue, so it keeps working while its parent executes a block. */
+/** A signature thread with its queue, which keeps it working while its parent executes a block. */
 interface PooledThread {
   readonly thread: Thread<BatchWorker>
-  /** Signatures in its queue. */
+  /** Number of signatures in the queue of the thread. */
   load: number
-  /** All signatures that it has been given. */
+  /** Number of all signatures that the thread has been given. */
   given: number
 }
 
 class ThreadedBatches implements SignatureBatches {
   readonly #suite: BatchSuite
   readonly #threads: readonly PooledThread[]
-  /** `undefined` in a pipeline, which never takes work back. */
+  /** Decides whether the other threads are worth using. `undefined` in a pipeline, which never takes work back from them. */
   readonly #sharing: Sharing | undefined
   readonly #nowMs: () => number
 
@@ -100,7 +100,7 @@ class ThreadedBatches implements SignatureBatches {
   }
 
   async recover(batch: SignatureBatch): Promise<Signers> {
-    // This also drops the keys, with which the batch would be verified.
+    // The check also drops any public keys, with which the batch would be verified instead of recovered.
     batch = batchArgument(batch, this.#suite.signatureBytes)
     if (!this.#isShared(batch)) return this.recoverInline(batch)
     const results = await this.#share(batch)
