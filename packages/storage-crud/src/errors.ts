@@ -202,7 +202,7 @@ export class DamagedDatabaseError extends StorageError<
   }
 }
 
-/** Ends the description of data that only lack their import. */
+/** The end of the description of a folder's data, when they only lack their import. */
 export const NOT_IMPORTED = ' that no start of the node has imported yet'
 
 /** A folder contains data of another program. They were not changed. */

@@ -7,15 +7,15 @@ export const TITLE = 'bcos-ts archive 1\n'
 export const ENCRYPTED_TITLE = 'bcos-ts encrypted archive 1\n'
 const POSITION_BYTES = 8
 const DIGEST_BYTES = 32
-/** The end of a file: the position of its index, and the checksum of everything before. */
+/** Size of the tail of an archive file: the position of its index, and the checksum of everything before. */
 export const TAIL_BYTES: number = POSITION_BYTES + DIGEST_BYTES
 
-/** Blocks of one piece. */
+/** One piece of an archive file, which holds consecutive blocks. */
 export interface ArchivePiece {
   readonly first: number
   readonly at: number
   readonly length: number
-  /** Of each encoded block. */
+  /** The size of each encoded block in the piece. */
   readonly sizes: readonly number[]
 }
 
@@ -40,7 +40,7 @@ export class ArchiveContent {
     this.#index = this.#guarded(() => JSON.parse(fromUtf8(gunzipSync(index))))
   }
 
-  /** The piece with a block. */
+  /** The piece that contains the block with this number. */
   pieceOf(number: number): ArchivePiece {
     const piece = this.#index.findLast(({ first }) => first <= number)
     if (piece?.sizes[number - piece.first] === undefined) {
@@ -49,7 +49,7 @@ export class ArchiveContent {
     return piece
   }
 
-  /** The blocks of a piece, one after the other. */
+  /** Opens the stored bytes of a piece, and returns its blocks, one after the other. */
   open(content: Uint8Array): Uint8Array {
     const { cipher } = this.#place
     if (this.#isEncrypted && cipher === undefined) {

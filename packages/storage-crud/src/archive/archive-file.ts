@@ -45,7 +45,7 @@ export interface ArchiveInit {
   readonly cipher?: BackupCipher | undefined
 }
 
-/** Writes a new file. It is complete and durable when the call returns. */
+/** Writes a new archive file. It is complete and durable when the call returns. */
 export function writeArchive(init: ArchiveInit): void {
   const file = openSync(init.path, 'wx', 0o600)
   try {
@@ -56,7 +56,7 @@ export function writeArchive(init: ArchiveInit): void {
   }
 }
 
-/** The bytes of a file, in their order. */
+/** Yields the bytes of a new archive file, in their order. */
 export function* archivePieces({
   groupId,
   first,
@@ -97,7 +97,7 @@ export function* archivePieces({
 
 const sizeOf = ({ length }: Uint8Array): number => length
 
-/** Throws `STORAGE_ARCHIVE` when a byte of the file was changed. */
+/** Verifies an archive file. Throws `STORAGE_ARCHIVE` when a byte of it was changed. */
 export function checkArchive(path: string): void {
   const bytes = readFileSync(path)
   const end = bytes.length - DIGEST_BYTES
@@ -112,10 +112,10 @@ export class ArchiveFile {
   readonly #path: string
   readonly #file: number
   readonly #content: ArchiveContent
-  /** Readers usually want neighbours. */
+  /** The piece that was opened last. It is kept because readers usually want neighbouring blocks. */
   #last: { readonly piece: ArchivePiece; readonly blocks: Uint8Array } | undefined
 
-  /** Throws `STORAGE_ARCHIVE`. */
+  /** Opens an archive file, or throws `STORAGE_ARCHIVE`. */
   constructor(path: string, cipher?: BackupCipher) {
     this.#path = path
     this.#file = openSync(path, 'r')

@@ -7,7 +7,7 @@ export interface ArchivedRange {
 
 const DIGITS = 10
 
-/** `group1-0000000001-0000010000.archive`: the first and the last block in it. */
+/** The name of an archive file with its first and last block, such as `group1-0000000001-0000010000.archive`. */
 export function archiveFileName(groupId: number, first: number, last: number): string {
   const [from, to] = [first, last].map((number) => String(number).padStart(DIGITS, '0'))
   return `group${groupId}-${from}-${to}.archive`

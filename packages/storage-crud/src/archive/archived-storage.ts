@@ -12,7 +12,7 @@ import { ArchiveError } from '../errors.ts'
 import type { BlockArchive } from './block-archive.ts'
 
 const BLOCKS = SystemTableName.hashToBlock
-/** The position in an encoded block. */
+/** The position of the signatures in the list of an encoded block. */
 const SIGNATURES = 3
 
 /** The hash that an encoded block names, in hex digits. */
@@ -44,7 +44,7 @@ export function archivedStorage(inner: TableStorage, archive: BlockArchive): Tab
   }
 }
 
-/** The same for a snapshot. `after`: scans do not read the blocks up to this one. */
+/** A snapshot whose archived blocks are read from files. Scans do not read the blocks up to the block `after`. */
 export function archivedSnapshot(
   inner: StorageSnapshot,
   archive: BlockArchive,
@@ -100,7 +100,7 @@ function withBlock(
   return { ...row, fields: new Map([...row.fields, ['value', value]]) }
 }
 
-/** No hash covers the signatures in a file, so those that the database has kept with the header take their place. */
+/** An archived block with the signatures that the database has kept with its header. They replace those in the file, which no hash covers. */
 function withSignatures(block: Uint8Array, signatures: ByteText): Uint8Array {
   const list = decodeList(block)
   if (bytesToText(list.raw(SIGNATURES)) === signatures) return block

@@ -6,7 +6,7 @@ import { ArchiveFile } from './archive-file.ts'
 import { archivesAmong, type ArchivedRange } from './archive-names.ts'
 import { type ArchiveBucket, BucketArchive } from './bucket-archive.ts'
 
-/** More files are closed and opened again when they are needed. */
+/** Maximum number of open archive files. Further files are closed, and opened again when they are needed. */
 const OPEN_MAX = 16
 
 let isBlocking = false
@@ -34,11 +34,11 @@ function archivesIn(folder: string, groupId: number): readonly ArchivedRange[] {
 
 /** Where the old blocks of a group are, once they have left its database. */
 export interface BlockArchiveInit {
-  /** `undefined` when the settings name none. */
+  /** The folder of the archive files; `undefined` when the settings name none. */
   readonly folder: string | undefined
   readonly groupId: number
   readonly cipher?: BackupCipher | undefined
-  /** Used instead of the folder. Its blocks are loaded when they are needed: see `readyOf` of `@bcos-ts/common`. */
+  /** An object storage that is used instead of the folder. Its blocks are loaded when they are needed: see `readyOf` of `@bcos-ts/common`. */
   readonly bucket?: ArchiveBucket | undefined
   /** Validates each block that is read, and returns the reason if it is invalid. A checksum does not detect a deliberate change. */
   readonly faultOf?: ((block: Uint8Array) => string | undefined) | undefined
@@ -57,7 +57,7 @@ export class BlockArchive {
     this.#inBucket = bucket && new BucketArchive(bucket, groupId, cipher)
   }
 
-  /** Throws `STORAGE_ARCHIVE` when the file with this block is missing or damaged. */
+  /** Reads an encoded block. Throws `STORAGE_ARCHIVE` when the file with this block is missing or damaged. */
   block(number: number): Uint8Array {
     const { folder, bucket, faultOf } = this.#init
     const block = this.#read(number)

@@ -13,7 +13,7 @@ import { archivesAmong, type ArchivedRange } from './archive-names.ts'
 
 /** Archive files that are read in the background, such as those in an object storage. */
 export interface ArchiveBucket {
-  /** Address, for errors. */
+  /** The address of the bucket, for errors. */
   readonly place: string
   names(): Promise<readonly string[]>
   /** A part of a file, and the size of the file. */
@@ -24,9 +24,9 @@ export interface ArchiveBucket {
   ): Promise<{ readonly bytes: Uint8Array; readonly size: number }>
 }
 
-/** Enough for the index of most files. */
+/** How much of the end of an archive file is read first: enough for the index of most files. */
 const END_BYTES = 131_072
-/** Opened pieces in memory. */
+/** Maximum size of the opened pieces that are kept in memory. */
 const CACHE_BYTES = 67_108_864
 const FILES_KEPT = 64
 
@@ -43,7 +43,7 @@ export class BucketArchive {
   readonly #pieces = new LruMap<ArchivePiece, Opened>(CACHE_BYTES, ({ blocks }) => blocks.length)
   readonly #contents = new LruMap<string, ArchiveContent>(FILES_KEPT)
   readonly #loading = new Map<number, Promise<void>>()
-  /** Thrown at the next read of the block, and then forgotten. */
+  /** The error of each block that failed to load. It is thrown at the next read of the block, and then forgotten. */
   readonly #failures = new Map<number, ArchiveError>()
   #files: readonly ArchivedRange[] = []
 
@@ -53,7 +53,7 @@ export class BucketArchive {
     this.#cipher = cipher
   }
 
-  /** Throws `STORAGE_ARCHIVE_LOADING` for a block that is not in memory, and loads it. */
+  /** Returns a block from memory. For one that is not in memory, starts to load it and throws `STORAGE_ARCHIVE_LOADING`. */
   block(number: number): Uint8Array {
     const failure = this.#failures.get(number)
     this.#failures.delete(number)
@@ -68,7 +68,7 @@ export class BucketArchive {
     throw new ArchiveLoadingError(number, ready)
   }
 
-  /** After a failure, the file of this block may be replaced by one with other pieces or another name. */
+  /** Forgets the file of a block after a failure, because it may be replaced by one with other pieces or another name. */
   forget(number: number): void {
     const name = this.#fileOf(number)
     if (name !== undefined) this.#contents.delete(name)
@@ -85,7 +85,7 @@ export class BucketArchive {
     return content && this.#pieces.get(content.pieceOf(number))
   }
 
-  /** Never rejects. */
+  /** Loads the piece with a block from the bucket. Never rejects. */
   async #load(number: number): Promise<void> {
     try {
       if (this.#fileOf(number) === undefined) {

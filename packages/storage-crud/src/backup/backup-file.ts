@@ -34,16 +34,16 @@ import { withHeartbeat } from './heartbeat.ts'
 import { packPiece, PIECE_BYTES_MAX, unpackPiece } from './packing.ts'
 import { decodeRecords, encodeRecord, LENGTH_BYTES, lengthBytes } from './records.ts'
 
-/** The content of a backup. */
+/** The header of a backup, which describes its content. */
 export interface BackupHeader {
   readonly groupId: number
-  /** 64 hex digits. */
+  /** The hash of the chain's genesis block, 64 hex digits. */
   readonly genesisHash: string
-  /** The last block in it. */
+  /** The number of the last block in the backup. */
   readonly height: number
-  /** Hash of that block, 64 hex digits. */
+  /** The hash of the last block in the backup, 64 hex digits. */
   readonly hash: string
-  /** Only rows that were written after this block; -1 for a full backup. */
+  /** The block after which the rows of an incremental backup were written; -1 for a full backup. */
   readonly since: number
   /** The own parts, such as a virtual machine, without which a node cannot continue this chain. */
   readonly parts?: readonly string[]
@@ -60,7 +60,7 @@ export interface BackupCipher {
 /** An opened backup, whose rows are read as they are iterated. */
 export interface Backup {
   readonly header: BackupHeader
-  /** Throws `STORAGE_INVALID_BACKUP` for damage, at the latest after the last row. */
+  /** The rows of the backup. Iterating throws `STORAGE_INVALID_BACKUP` for damage, at the latest after the last row. */
   readonly rows: AsyncIterable<RowsOfKey>
 }
 

@@ -22,7 +22,7 @@ export class ByteSource {
     await this.#pieces.return?.()
   }
 
-  /** `undefined` when the stream ends before. */
+  /** Reads exactly `length` bytes; `undefined` when the stream ends before. */
   async take(length: number): Promise<Uint8Array | undefined> {
     const pieces = [this.#bytes]
     let total = this.#bytes.length

@@ -1,9 +1,9 @@
 import { EMPTY_BYTES, type Timers } from '@bcos-ts/common/internal'
 
-/** HTTP clients and proxies give up a body after a silence of a minute or more. */
+/** The silence after which an empty piece is sent. HTTP clients and proxies give up a body after a silence of a minute or more. */
 const HEARTBEAT_MS = 10_000
 
-/** The same pieces, and an empty one whenever the next is late. */
+/** Passes the pieces on, and adds an empty one whenever the next is late. */
 export async function* withHeartbeat(
   pieces: AsyncIterable<Uint8Array>,
   timers: Timers,

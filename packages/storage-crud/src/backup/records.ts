@@ -17,7 +17,7 @@ export function lengthBytes(length: number): Uint8Array {
   return bytes
 }
 
-/** Returns the position after the length. */
+/** Writes a length at `at`, and returns the position after it. */
 function writeLength(to: Uint8Array, at: number, length: number): number {
   for (let byte = 0; byte < LENGTH_BYTES; byte++) to[at + byte] = length >>> (24 - 8 * byte)
   return at + LENGTH_BYTES
@@ -43,7 +43,7 @@ export function encodeRecord({ table, key, rows }: RowsOfKey, encoder: RowEncode
   return record
 }
 
-/** Throws a RangeError for damaged bytes. */
+/** Decodes records into the rows of their keys. Throws a RangeError for damaged bytes. */
 export function decodeRecords(bytes: Uint8Array): readonly RowsOfKey[] {
   const cursor = new ByteCursor(bytes)
   const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.length)

@@ -21,7 +21,7 @@ export interface BlockFileStoreInit {
   readonly path: string
   /** Encrypts the blocks in the files. @default no encryption */
   readonly cipher?: StoreCipher | undefined
-  /** Another thread writes and checks the files. @default false */
+  /** Whether another thread writes and checks the files. @default false */
   readonly isSecondary?: boolean
   /** Size from which the next block starts a new file. @default 67_108_864 */
   readonly blockFileBytes?: number
@@ -42,10 +42,10 @@ export interface BlockFileStore extends ByteStore {
   freeFiles?(): Promise<void>
 }
 
-/** Smaller blocks stay in the database, where they need no second sync. About 45 transfers. */
+/** The size from which a block goes to a file: about 45 transfers. Smaller blocks stay in the database, where they need no second sync. */
 const FILED_FROM_BYTES = 32_768
 const FILE_BYTES_DEFAULT = 67_108_864
-/** Decompressed pieces that are kept, because a client often reads the receipts of a block one after the other. */
+/** Number of decompressed pieces that are kept, because a client often reads the receipts of a block one after the other. */
 const PIECES_KEPT = 32
 
 /**
@@ -92,7 +92,7 @@ class FiledBlocks implements BlockFileStore {
     }
   }
 
-  /** Only reports damage: each read verifies its own record, and the other blocks stay usable. */
+  /** Checks the block files, and only reports damage: each read verifies its own record, and the other blocks stay usable. */
   async #check(files: readonly Extent[], signal: AbortSignal): Promise<void> {
     const { path, logger = silentLogger } = this.#init
     for (const valid of files) {
@@ -196,7 +196,7 @@ class FiledBlocks implements BlockFileStore {
     for (; next.done !== true && isBlockKey(asKey(next.value.key)); next = entries.next()) {
       first.push(this.#taken(asWrite(next.value)))
     }
-    // Its bytes stay valid until the next entry is requested.
+    // The bytes of the entry that ended the loop stay valid until the next entry is requested.
     const others = joined(next.done === true ? [] : [next.value], {
       [Symbol.iterator]: () => entries,
     })
@@ -204,7 +204,7 @@ class FiledBlocks implements BlockFileStore {
     else await this.#writer.write(first, others)
   }
 
-  /** Makes a record or a copy, because a batch reuses its buffers. */
+  /** Turns the write of a large block into a record, and copies that of a small one, because a batch reuses its buffers. */
   #taken({ key: name, value: block }: ByteWrite): BlockRecord | ByteWrite {
     const key = new Uint8Array(name)
     if (block === undefined || block.length < FILED_FROM_BYTES) {

@@ -16,7 +16,7 @@ import { systemFailureOf } from '../level-files/system-failure.ts'
 
 export const BLOCK_FILE: RegExp = /^\d+\.blocks$/
 
-/** A file is checked in pieces with pauses, about 1 GB per minute. */
+/** Size of the pieces in which a file is checked, with pauses between them: about 1 GB per minute. */
 const CHECKED_BYTES = 524_288
 const CHECK_REST_MS = 25
 
@@ -44,7 +44,7 @@ export class BlockFolder {
     return names.map((name) => Number.parseInt(name, 10))
   }
 
-  /** Throws `STORAGE_CORRUPT`, and `STORAGE_OPEN_FAILED` when the process cannot or may not open the file. */
+  /** Reads and verifies a range of a file. Throws `STORAGE_CORRUPT`, and `STORAGE_OPEN_FAILED` when the process cannot or may not open the file. */
   read({ file, offset, length, check }: Extent): Uint8Array {
     const bytes = new Uint8Array(length)
     let descriptor: number | undefined
@@ -64,7 +64,7 @@ export class BlockFolder {
     throw new CorruptStorageError(SystemTableName.hashToBlock, reason)
   }
 
-  /** Resolves when the bytes are durable. They replace what an interrupted write has left there. */
+  /** Writes bytes at an offset of a file, and resolves when they are durable. They replace what an interrupted write has left there. */
   async write({ file, offset }: Pick<Extent, 'file' | 'offset'>, bytes: Uint8Array): Promise<void> {
     if (this.#written?.file !== file) {
       await this.close()
@@ -78,7 +78,7 @@ export class BlockFolder {
     }
   }
 
-  /** A new file is durable only after its folder was synced. */
+  /** Creates an empty file and syncs its folder, because only that makes a new file durable. */
   async #create(file: number): Promise<void> {
     await (await open(this.#pathOf(file), 'w')).close()
     await syncFolderAsync(this.path)

@@ -42,7 +42,7 @@ export class BlockWriter {
   readonly #init: BlockWriterInit
   /** Resolves when the last write has ended, also after a failure. */
   #tail: Promise<unknown> = Promise.resolve()
-  /** A failed batch may still be durable, so no later one may overwrite its records. */
+  /** The first failure, after which nothing is written. A failed batch may still be durable, so no later one may overwrite its records. */
   #failure: StorageWriteError | undefined
   readonly #unused = new Set<number>()
 
@@ -152,7 +152,7 @@ export class BlockWriter {
   }
 }
 
-/** By file: all its replaced bytes after these writes. Only files whose records they replace are listed. */
+/** The total of replaced bytes in each file after these writes. Only files whose records they replace are listed. */
 function freedBy(store: ByteStore, blocks: readonly ByteWrite[]): ReadonlyMap<number, number> {
   const freed = new Map<number, number>()
   const seen = new Set<string>()
@@ -172,7 +172,7 @@ interface UsedRecord {
   readonly place: RecordPlace
 }
 
-/** By the number of their file. */
+/** The records that the database still refers to, by the number of their file. */
 async function usedRecords(store: ByteStore): Promise<ReadonlyMap<number, readonly UsedRecord[]>> {
   const used = new Map<number, UsedRecord[]>()
   for await (const [key, value] of store.range(BLOCK_RANGE)) {

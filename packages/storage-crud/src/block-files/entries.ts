@@ -17,7 +17,7 @@ import { FIRST_TABLE, placeBytes, rangeOfTable } from '../drivers/places.ts'
 import { decodeIntegers, RowEncoder } from '../drivers/row-codec.ts'
 import type { Extent } from './block-folder.ts'
 
-/** Values with rows start with 1 or 2. */
+/** The first byte of a value that is an extent. Values with rows start with 1 or 2. */
 const EXTENT = 3
 
 const encoder = new RowEncoder()
@@ -27,7 +27,7 @@ const LAST_FILE = placeBytes('', 'last file')
 
 export const BLOCK_RANGE: ByteRange = rangeOfTable(SystemTableName.hashToBlock)
 
-/** The range of all rows, for a reader that needs no block. The files are not read for this very object. */
+/** The range of all rows, for a reader that needs no block. When this very object is passed as the range, block files are not read. */
 export const WITHOUT_BLOCKS: ByteRange = { from: FIRST_TABLE }
 
 export const emptyFile = (file: number): Extent => ({ file, offset: 0, length: 0, check: 0 })
@@ -41,7 +41,7 @@ const keyOfFreed = (file: number): Uint8Array => placeBytes('', `file ${file} fr
 
 export const isBlockKey = (key: Uint8Array): boolean => startsWith(key, BLOCKS)
 
-/** Whether the entry describes a file. */
+/** Whether a key is that of an entry which describes a block file. */
 export const isFileKey = (key: Uint8Array): boolean =>
   startsWith(key, FILES) || startsWith(key, LAST_FILE)
 

@@ -14,7 +14,7 @@ import { ByteCursor } from '../bytes/byte-cursor.ts'
 import type { StoreCipher } from '../bytes/encrypted-store.ts'
 import { blockInRow, RowEncoder } from '../drivers/row-codec.ts'
 
-/** Smaller pieces compress worse, and each costs a call of the library. A layout states the size, so it can change. */
+/** Size of the pieces of a block. Smaller pieces compress worse, and each costs a call of the library. A layout states the size, so it can change. */
 const PIECE_BYTES = 32_768
 
 /** A part of a record, with its CRC-32. */
@@ -77,7 +77,7 @@ function blockIn(value: Uint8Array): Layout['block'] {
   }
 }
 
-/** Throws a RangeError for too few numbers. */
+/** Decodes the layout of a record. Throws a RangeError for too few numbers. */
 export function decodeLayout(bytes: Uint8Array): Layout {
   const cursor = new ByteCursor(bytes)
   const [valueBytes, pieceBytes] = [cursor.varint(), cursor.varint()]
@@ -103,7 +103,7 @@ export function openPiece(
   return new Uint8Array(content.buffer, content.byteOffset, content.length)
 }
 
-/** A range of the value. `contentOf` gives a piece by its position. */
+/** Reads a range of a record's value from its pieces. `contentOf` gives a piece by its position. */
 export function rangeOf(
   { pieceBytes }: Layout,
   contentOf: (piece: number) => Uint8Array,
@@ -120,7 +120,7 @@ export function rangeOf(
   return bytes
 }
 
-/** The block in a record; `undefined` if its value is none. */
+/** The block in a record; `undefined` if the value of the record is no block. */
 export function blockOf(
   layout: Layout,
   contentOf: (piece: number) => Uint8Array,

@@ -22,7 +22,7 @@ export class ByteCursor {
     return byte
   }
 
-  /** Base 128, lowest digits first. */
+  /** Reads a variable-length integer: base 128, lowest digits first. */
   varint(): number {
     let value = 0
     let factor = 1
@@ -35,7 +35,7 @@ export class ByteCursor {
     throw new RangeError('a number is too long')
   }
 
-  /** Returns the position before. */
+  /** Skips bytes, and returns the position before them. */
   skip(length: number): number {
     const start = this.#at
     if (start + length > this.bytes.length) throw new RangeError('unexpected end of data')
@@ -47,7 +47,7 @@ export class ByteCursor {
     return this.bytes.subarray(this.skip(length), this.#at)
   }
 
-  /** Bytes with a length prefix. */
+  /** Reads bytes with a length prefix. */
   slice(): Uint8Array {
     return this.take(this.varint())
   }

@@ -2,7 +2,7 @@ import type { ByteText } from '@bcos-ts/common'
 import type { Scratch } from './scratch.ts'
 
 const INTEGER_BYTES = 8
-/** For fewer bytes a loop is faster than a call into native code. */
+/** The length from which a call into native code is used. For fewer bytes a loop is faster. */
 const NATIVE_FROM = 128
 
 /** Writes what a `ByteCursor` reads, into reused memory. */
@@ -19,7 +19,7 @@ export class ByteWriter {
     return this.#scratch.first(this.at)
   }
 
-  /** Base 128, lowest digits first. */
+  /** Writes a variable-length integer: base 128, lowest digits first. */
   integer(value: number): void {
     let { at } = this
     const into = this.#scratch.reserve(at + INTEGER_BYTES)
@@ -29,7 +29,7 @@ export class ByteWriter {
     this.at = at + 1
   }
 
-  /** With a length prefix. */
+  /** Writes a text with a length prefix. */
   text(text: ByteText): void {
     const { length } = text
     this.integer(length)
@@ -40,7 +40,7 @@ export class ByteWriter {
     else Buffer.from(into.buffer).write(text, at, length, 'latin1')
   }
 
-  /** With a length prefix. */
+  /** Writes a range of bytes with a length prefix. */
   slice(bytes: Uint8Array, from: number, to: number): void {
     this.integer(to - from)
     this.copy(bytes, from, to)
@@ -54,7 +54,7 @@ export class ByteWriter {
     else into.set(bytes.subarray(from, to), at)
   }
 
-  /** The next bytes, which the caller fills before it writes anything else. */
+  /** Reserves the next bytes, which the caller fills before it writes anything else. */
   room(length: number): Uint8Array {
     return this.#scratch.reserve((this.at += length)).subarray(this.at - length, this.at)
   }

@@ -4,7 +4,7 @@ const SLICES = 8
 /** Length from which a call into native code is faster. */
 const NATIVE_FROM = 512
 
-/** Table k advances a byte by k further bytes, so that one step processes eight bytes. */
+/** Builds the lookup tables of a CRC. Table k advances a byte by k further bytes, so that one step processes eight bytes. */
 function makeTables(polynomial: number): Int32Array {
   const tables = new Int32Array(256 * SLICES)
   for (let byte = 0; byte < 256; byte++) {
@@ -19,7 +19,7 @@ function makeTables(polynomial: number): Int32Array {
   return tables
 }
 
-/** CRC-32C is the checksum in LevelDB's files, which Node's zlib does not have. */
+/** The polynomial of CRC-32C, the checksum in LevelDB's files, which Node's zlib does not have. */
 const POLYNOMIAL_32C = 0x82f63b78
 const checksum32c = checksumWith(makeTables(POLYNOMIAL_32C))
 const checksum32 = checksumWith(makeTables(0xedb88320))
@@ -53,7 +53,7 @@ function checksumWith(tables: Int32Array) {
 
 const MASK_DELTA = 0xa282ead8
 
-/** The stored form, because a checksum over bytes that contain checksums would be weak. */
+/** CRC-32C in the masked form that LevelDB stores, because a checksum over bytes that contain checksums would be weak. */
 export function maskedCrc32c(bytes: Uint8Array): number {
   const crc = checksum32c(bytes, 0, bytes.length, 0)
   return (((crc >>> 15) | (crc << 17)) + MASK_DELTA) >>> 0

@@ -13,7 +13,8 @@ import { asKey, asRange, asWrite } from './store-arguments.ts'
 export type { StoreCipher }
 
 /**
- * The only readable key. Its value depends on the data key, so that a wrong one is noticed. No table has an empty name.
+ * The only readable key of an encrypted database. Its value depends on the data key, so that a wrong one is noticed. It collides with no
+ * row, because no table has an empty name.
  */
 export const ENCRYPTION_MARK: Uint8Array = utf8('\0encrypted')
 

@@ -29,17 +29,17 @@ export interface LevelByteStoreInit {
    */
   readonly cacheBytes?: number
   /**
-   * Whether reads through a view add their blocks to that cache. Ranges never do.
+   * Whether reads through a view add their blocks to the block cache. Ranges never do.
    * @default true
    */
   readonly cachesViews?: boolean
   /**
-   * Allows other threads of this process to open it too.
+   * Whether other threads of this process may open the database too.
    * @default false
    */
   readonly isShared?: boolean
   /**
-   * Another thread of this process has opened it and checks its files.
+   * Whether another thread of this process has opened the database and checks its files.
    * @default false
    */
   readonly isSecondary?: boolean
@@ -60,10 +60,10 @@ export interface LevelByteStoreInit {
 
 const CACHE_BYTES_DEFAULT = 33_554_432
 const OPEN_FILES_DEFAULT = 64
-/** Each full buffer causes compactions. The default of 4 MiB holds only five full blocks. */
+/** Size of LevelDB's write buffer. Each full buffer causes compactions, and LevelDB's default of 4 MiB holds only five full blocks. */
 const WRITE_BUFFER_BYTES = 8_388_608
 
-/** Pause between two tables of 2 MiB. */
+/** Pause between the checks of two table files of 2 MiB. */
 const TABLE_REST_MS = 100
 
 /** Folders that this thread is opening. Their lock files are not open yet. */
@@ -79,12 +79,12 @@ export function createLevelByteStore(init: LevelByteStoreInit): LevelByteStore {
   return new LevelFolder(init, init.isShared !== true && !isSecondaryStore(init))
 }
 
-/** The same for the only writer of a database. Even with `isShared`, it refuses one that is already open. */
+/** A byte store in LevelDB for the only writer of a database. Even with `isShared`, it refuses a database that is already open. */
 export function createOwningLevelStore(init: LevelByteStoreInit): LevelByteStore {
   return new LevelFolder(init, true)
 }
 
-/** The same for records that nobody can send again. It repairs nothing by dropping data, and takes one write at a time. */
+/** A byte store in LevelDB for records that nobody can send again. It repairs nothing by dropping data, and takes one write at a time. */
 export function createStrictLevelStore(init: LevelByteStoreInit): LevelByteStore {
   return new LevelFolder(init, true, new StrictFolder(init.path))
 }
@@ -102,7 +102,10 @@ class LevelFolder implements LevelByteStore {
   readonly #isOwner: boolean
   readonly #strict: StrictFolder | undefined
   #level: Level | undefined
-  /** A failed write may have left a partial record in the log, and LevelDB would lose everything after it. */
+  /**
+   * The first write failure, after which nothing is written. It may have left a partial record in the log, and LevelDB would lose
+   * everything after that.
+   */
   #failure: StorageWriteError | undefined
   #damage: DamagedDatabaseError | undefined
 

@@ -11,7 +11,7 @@ export function createMemoryByteStore(): ByteStore {
 type Entries = ReadonlyMap<string, Uint8Array>
 
 class MemoryByteStore implements ByteStore {
-  /** Every batch replaces the map, so that existing views stay unchanged. */
+  /** The stored entries. Every batch replaces the map, so that existing views stay unchanged. */
   #entries: Entries = new Map()
   #isOpen = false
 

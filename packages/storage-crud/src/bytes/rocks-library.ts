@@ -13,7 +13,7 @@ const PACKAGE = '@harperfast/rocksdb-js'
 export type SharedBytes = Uint8Array & { start?: number; end?: number }
 
 export interface RocksReader {
-  /** A result with `end` is valid until the next read. */
+  /** Reads the value of a key. A result with `end` is valid only until the next read. */
   getBinaryFastSync(key: Uint8Array): SharedBytes | undefined
   getRange(options: { readonly start: Uint8Array }): Iterable<{
     readonly key: Uint8Array
@@ -51,7 +51,7 @@ export interface RocksLibrary {
   readonly Transaction: new (store: RocksHandle) => RocksTransaction
 }
 
-/** Throws `STORAGE_OPEN_FAILED`, which names `path`. */
+/** Loads the binding of RocksDB. Throws `STORAGE_OPEN_FAILED`, which names `path`. */
 export function loadRocksLibrary(path: string): RocksLibrary {
   try {
     const library: RocksLibrary = createRequire(import.meta.url)(PACKAGE)

@@ -48,19 +48,19 @@ const OPTIONS = {
   maxLogFileSize: 1_048_576,
 }
 
-/** Every key starts with this byte, because the binding refuses empty keys. */
+/** The first byte of every key, because the binding refuses empty keys. */
 const OF_ENTRY = 1
 /** The key after all entries. A range that ends before it was cut short by damage. */
 const END = new Uint8Array([OF_ENTRY + 1])
-/** The binding has 4 KiB for the start of a range. */
+/** Maximum length of the key at the start of a range, for which the binding has 4 KiB. */
 const START_BYTES_MAX = 4000
-/** The binding reads ranges synchronously. Other work gets a turn after this many entries. */
+/** Number of entries of a range after which other work gets a turn. The binding reads ranges synchronously. */
 const TURN_ENTRIES = 1000
 
 /** By folder: stopped databases that are not closed yet, usually because the disk is full. The next start closes them. */
 const stranded = new Map<string, RocksDatabase>()
 
-/** Needs the optional dependency `@harperfast/rocksdb-js`. Other threads of the process can always open it too. */
+/** A byte store in RocksDB. It needs the optional dependency `@harperfast/rocksdb-js`. Other threads of the process can always open it too. */
 export function createRocksByteStore(
   init: Pick<LevelByteStoreInit, 'path' | 'isSecondary'>,
 ): LevelByteStore {
@@ -119,7 +119,7 @@ class RocksFolder implements LevelByteStore {
     if (database === undefined || this.#isSecondary) return database?.close()
     const folder = resolve(this.#path)
     stranded.set(folder, database)
-    // Every acknowledged write is durable without it, and the next start reports the reason.
+    // A failure to close is ignored: every acknowledged write is durable without it, and the next start reports the reason.
     await closeStranded(folder).catch(() => {})
   }
 
@@ -210,7 +210,10 @@ class RocksFolder implements LevelByteStore {
   }
 }
 
-/** Closing writes a table. If that failed, the binding would refuse the folder until the process ends. */
+/**
+ * Closes the stopped database of a folder, if there is one. Closing writes a table, and if that failed, the binding would refuse the folder
+ * until the process ends.
+ */
 async function closeStranded(folder: string): Promise<void> {
   const database = stranded.get(folder)
   if (database === undefined) return
@@ -226,7 +229,7 @@ async function closeStranded(folder: string): Promise<void> {
   database.close()
 }
 
-/** The encoder of the binding turns a `Uint8Array` into text, and fails for keys above 4 KiB. */
+/** Encodes a key for the binding, whose own encoder turns a `Uint8Array` into text, and fails for keys above 4 KiB. */
 function encodeKey(key: Uint8Array, { keyBuffer }: RocksHandle): SharedBytes {
   const start = key === END ? 0 : 1
   const end = start + key.length

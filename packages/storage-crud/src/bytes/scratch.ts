@@ -1,7 +1,7 @@
 const FIRST_BYTES = 4096
-/** Views up to this length are reused. */
+/** Maximum length of the views that are reused. */
 const SHORT_BYTES = 512
-/** Larger memory is not kept for the next batch. */
+/** Maximum size of the memory that is kept for the next batch. */
 const KEPT_BYTES = 2_097_152
 
 /** Memory for one key or value at a time. */
@@ -20,7 +20,7 @@ export class Scratch {
     return this.bytes
   }
 
-  /** A view of the first bytes. A new view would cost as much as the encoding of a row. */
+  /** A reused view of the first bytes. A new view would cost as much as the encoding of a row. */
   first(length: number): Uint8Array {
     if (length >= SHORT_BYTES) return this.bytes.subarray(0, length)
     return (this.#views[length] ??= this.bytes.subarray(0, length))

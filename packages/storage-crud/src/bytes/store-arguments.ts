@@ -13,7 +13,7 @@ export function asWrite(write: ByteWrite): ByteWrite {
   return key === write.key && value === write.value ? write : { key, value }
 }
 
-/** The bounds are copies, because a range is read after the call has returned. */
+/** Checks a range and copies its bounds, because a range is read after the call has returned. */
 export function asRange({ from, to }: ByteRange = {}): ByteRange {
   return { from: copyBound(from, 'from'), to: copyBound(to, 'to') }
 }

@@ -36,7 +36,10 @@ const BYTES_DEFAULT = 64 * 1024 * 1024
 const ENTRIES_MIN = 256
 /** The largest share of short rows in the memory. Other rows get what they do not use. */
 const CELLS_SHARE = 3 / 4
-/** The memory for keys with many rows, in addition to the rest. Decoding such a list again costs far more than any row. */
+/**
+ * The memory for keys with many rows, as a share of the cache's size and in addition to it. Decoding such a list again costs far more than
+ * any row.
+ */
 const LISTS_SHARE = 1 / 2
 
 /** The size of the row cache, and what may enter it. */
@@ -64,7 +67,7 @@ export interface CachedStorageInit {
   readonly sharesRows?: boolean
 }
 
-/** For the hit rate of the row cache. */
+/** The counts from which the hit rate of the row cache follows. */
 export interface CacheCounts {
   /** Reads that the cache answered. */
   readonly hits: number
@@ -74,7 +77,7 @@ export interface CacheCounts {
 
 /** A storage with recently used rows in memory. */
 export interface CachedTableStorage extends TableStorage {
-  /** Since the start. */
+  /** The hits and misses since the start. */
   counts(): CacheCounts
 }
 
@@ -112,7 +115,7 @@ class CachedStorage implements CachedTableStorage {
   readonly #writes = new WriteQueue()
   #hits = 0
   #misses = 0
-  /** Keys with at most one short row. All others are objects in the two generations below. */
+  /** The cache for keys with at most one short row. All other keys are objects in the two generations below. */
   #cells: CellCache
   /**
    * Recently used entries, and older ones. When the recent ones use half of the memory, they become the old ones, and
@@ -163,7 +166,10 @@ class CachedStorage implements CachedTableStorage {
     return CellCache.create(CELLS_SHARE * this.#bytesMax, this.#entryBytesMax)
   }
 
-  /** Leaves the memory to threads that still use it, because they could add outdated rows. */
+  /**
+   * The cell cache for this thread to change. One that other threads still use is left to them and replaced, because they could add
+   * outdated rows.
+   */
   #ownCells(): CellCache {
     if (this.#cells.isShared) this.#cells = this.#newCells()
     return this.#cells
@@ -303,13 +309,13 @@ class CachedStorage implements CachedTableStorage {
     if (!this.#cells.keep(table, key, rows)) this.#keep(table, key, entryOf(key, rows))
   }
 
-  /** Returns whether the key was in the cache. */
+  /** Removes a key from the cache, and returns whether it was there. */
   #forget(table: string, key: ByteText): boolean {
     const wasShort = this.#ownCells().forget(table, key)
     return this.#forgetEntry(table, key) !== undefined || wasShort
   }
 
-  /** Removes it from both generations. An outdated old entry could otherwise be used again. */
+  /** Removes the entry of a key from both generations. An outdated old entry could otherwise be used again. */
   #forgetEntry(table: string, key: ByteText): CacheEntry | undefined {
     const young = this.#young.get(table)
     const old = this.#old.get(table)

@@ -25,16 +25,19 @@ import type { Cell } from '../tables/cell.ts'
 import { CellRecord, loadCell, OUTDATED, rowsAt } from './cell-record.ts'
 import { mapBytes, mapMemory, SharedMap } from './shared-map.ts'
 
-/** Lanes cannot start a new generation, so the young one is at most this full when it is lent to them. */
+/** How full the young generation may be when it is lent to lanes, which cannot start a new generation. */
 const LENT_FULL = 7 / 8
-/** Most groups need little memory. The first generation starts small, and grows by this factor. */
+/** The factor by which the first generation grows. It starts small, because most groups need little memory. */
 const GROWTH = 4
 
 export function randomSeed(): number {
   return systemRandom.bytes(4).reduce((seed, byte) => (seed << 8) | byte, 0)
 }
 
-/** Of the system tables, only the two that describe tables are kept. The others have few hot keys, or are no part of the state. */
+/**
+ * Whether the cells of a table are cached. Of the system tables, only the two that describe tables are. The others have few hot keys, or
+ * are no part of the state.
+ */
 function isKept(table: string): boolean {
   const isOfTables = table === SystemTableName.tables || table === SystemTableName.tableAccess
   return isOfTables || !SYSTEM_TABLES.has(table)
@@ -84,19 +87,19 @@ export class CellCache implements CellSource {
     return (fits && this.#read(rowsAt, key)) || undefined
   }
 
-  /** For a key that is not in the cache. Returns whether such rows belong into it. */
+  /** Adds the rows of a key that is not in the cache. Returns whether they are of the kind that this cache keeps. */
   keep(table: string, key: ByteText, rows: readonly StoredRow[]): boolean {
     const fits = isKept(table) && this.#record.setKey(table, key) && this.#record.setRows(key, rows)
     if (fits) this.#put()
     return fits
   }
 
-  /** Returns whether the key was in the cache. */
+  /** Marks a key as outdated, and returns whether it was in the cache. */
   forget(table: string, key: ByteText): boolean {
     return isKept(table) && this.#record.setKey(table, key) && this.#outdate()
   }
 
-  /** Takes a committed cell. */
+  /** Puts a committed cell into the cache, in place of its earlier value if there is one. */
   renew(cell: CellCursor, blockNumber: number): 'replaced' | 'added' | 'tooLarge' {
     const record = this.#record
     if (!record.setKeyOf(cell)) return 'tooLarge'

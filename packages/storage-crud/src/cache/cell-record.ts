@@ -11,18 +11,18 @@ import type { StoredRow } from '@bcos-ts/protocol/ports'
 import type { Cell } from '../tables/cell.ts'
 import { Draft, type SharedMap, WORDS_MAX } from './shared-map.ts'
 
-/** A value begins with this instead of its number of fields after a commit has changed the row. */
+/** Marks a value whose row a commit has changed. It stands in place of the number of fields. */
 export const OUTDATED = -1
-/** A value begins with this instead of its number of fields if the key has no row. */
+/** Marks the value of a key without a row. It stands in place of the number of fields. */
 const ABSENT = -2
 const HEAD_WORDS = 4
 const TEXT_MAX = 254
-/** A field whose value equals the key has this byte instead of a length and a text. */
+/** Marks a field whose value equals the key. This byte stands in place of a length and a text. */
 const THE_KEY = 255
 const ID_HIGH = 2 ** 30
 const NO_ROWS: readonly StoredRow[] = []
 
-/** One step of a hash. */
+/** Mixes one word into a hash. */
 export function mix(hash: number, word: number): number {
   const product = Math.imul(hash ^ word, 0x9e37_79b1)
   return Math.imul(product ^ (product >>> 15), 0x85eb_ca6b) ^ (hash >>> 13)
@@ -165,7 +165,7 @@ function idAt(words: Int32Array, at: number): number {
 /** The field names of the last row that was read. The next row usually has the same, which saves creating their strings. */
 const names: string[] = []
 
-/** The rows of a found value. */
+/** The rows in a value that was found in the map at `valueAt`. */
 export function rowsAt(
   { words, bytes }: SharedMap,
   valueAt: number,

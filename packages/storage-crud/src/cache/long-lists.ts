@@ -11,7 +11,7 @@ export interface CacheEntry {
 /** The keys with many rows that were used last. They have a share of their own, so that they displace no short rows. */
 export class LongLists {
   readonly #bytesMax: number
-  /** The least recently used one first. */
+  /** The cached lists, the least recently used one first. */
   readonly #entries = new Map<ByteText, CacheEntry>()
   #bytes = 0
 
@@ -25,7 +25,7 @@ export class LongLists {
     return entry
   }
 
-  /** The key must not be in it. */
+  /** Adds the rows of a key, which must not be in the cache yet. */
   add(table: string, key: ByteText, entry: CacheEntry): void {
     if (entry.bytes > this.#bytesMax) return
     this.#entries.set(placeOf(table, key), entry)

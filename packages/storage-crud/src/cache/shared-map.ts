@@ -15,7 +15,7 @@
  */
 import { assert } from '@bcos-ts/common'
 
-/** Records start at multiples of this many words. */
+/** The alignment of records, in words. */
 const UNIT = 4
 /** The low 24 bits of an index entry are the position of a record in units. The high 8 bits are from the hash of its key. */
 const UNIT_MASK = 0xff_ffff
@@ -23,9 +23,9 @@ const BYTES_MAX = 4 * UNIT * UNIT_MASK
 const BYTES_MIN = 4096
 /** The index has one entry for this many words of the memory. */
 const WORDS_PER_ENTRY = 8
-/** A record takes at least this many units, so that the room for records runs out before the index is full. */
+/** Minimum size of a record in units, so that the room for records runs out before the index is full. */
 const UNITS_MIN = 3
-/** A search looks at this many entries of the index. A key that would need more is not cached. */
+/** Maximum number of index entries that a search looks at. A key that would need more is not cached. */
 const PROBES_MAX = 32
 /** The largest size of a record, with key and value. */
 export const WORDS_MAX = 255
@@ -62,7 +62,7 @@ export class SharedMap {
   readonly #indexEnd: number
   /** The position in the index at which the last search has ended, or 0 if it gave up. */
   #slot = 0
-  /** The entry that the last search has read there. `put` replaces it only if no other thread has changed it since. */
+  /** The index entry that the last search has read at `#slot`. `put` replaces it only if no other thread has changed it since. */
   #entry = 0
 
   constructor(memory: ArrayBufferLike) {

@@ -9,9 +9,9 @@ import { ByteTablesReader } from './level-reader.ts'
 /** A key-value store whose files are all in one folder. */
 export interface ByteEngineInit {
   readonly name: string
-  /** The folder may not exist yet. */
+  /** Creates the store for a folder, which may not exist yet. */
   open(path: string): ByteStore
-  /** The same store on another thread. It never writes, and each of its views shows all finished writes. */
+  /** Opens the store for reading on another thread. That reader never writes, and each of its views shows all finished writes. */
   openReader?(path: string): ByteStore
 }
 
@@ -32,7 +32,7 @@ function protect(store: ByteStore, { path, cipher }: StoragePlace): ByteStore {
   return cipher === undefined ? checkedStore(store) : encryptedStore(store, cipher, path)
 }
 
-/** These errors leave the storage intact. */
+/** The codes of the errors that refuse a write and leave the storage intact. */
 const REFUSALS = ['STORAGE_BLOCK_GAP', 'STATE_NOT_BYTE_TEXT', 'COMMON_INVALID_ARGUMENT']
 
 class EngineTables extends ByteTables {

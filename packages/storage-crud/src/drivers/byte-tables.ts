@@ -25,7 +25,7 @@ import { RowWriter } from './rows-at.ts'
 import { emptyPlace, packedPlace } from './transaction-places.ts'
 import { WriteQueue } from './write-queue.ts'
 
-/** Keys in one write of a restored backup. */
+/** Number of keys in one write of a restored backup. */
 const LOADED_KEYS = 1000
 
 /** Stores tables in any byte store. Use one with checksums: see `checkedStore`. */
@@ -38,7 +38,7 @@ export class ByteTables implements TableStorage {
   protected readonly writes: WriteQueue = new WriteQueue()
   readonly #store: ByteStore
   readonly #spare = new SpareScratch()
-  /** A stop does not queue behind writes, because it ends a long load. */
+  /** Orders starts and stops, apart from the writes. A stop does not queue behind writes, because it ends a long load. */
   readonly #startsAndStops = new WriteQueue()
   #isOpen = false
   #committed: number | undefined
@@ -191,7 +191,7 @@ export class ByteTables implements TableStorage {
   }
 }
 
-/** The order in which `blockFileStore` moves blocks to files. */
+/** Puts the writes of blocks first, because `blockFileStore` moves only blocks at the start of a batch to files. */
 function blocksFirst(writes: readonly KeyWrite[]): readonly KeyWrite[] {
   return writes.filter(isBlock).concat(writes.filter((write) => !isBlock(write)))
 }

@@ -21,14 +21,14 @@ const BATCH_BYTES = 4_194_304
 /** A stopped embedded database, and its copy. */
 export interface DatabaseCopyInit {
   readonly from: string
-  /** A folder that does not exist yet. */
+  /** The folder of the copy, which must not exist yet. */
   readonly to: string
   readonly library: EmbeddedLibrary
   /** Called with the number of entries so far. */
   readonly progress?: ((step: 'copied' | 'compared', keys: number) => void) | undefined
 }
 
-/** Reads the copy back and compares it. Returns the number of entries. Throws `STORAGE_WRITE_FAILED` and `STORAGE_CORRUPT`. */
+/** Copies a database, reads the copy back and compares it. Returns the number of entries. Throws `STORAGE_WRITE_FAILED` and `STORAGE_CORRUPT`. */
 export async function copyDatabase(init: DatabaseCopyInit): Promise<number> {
   const { from, to, library, progress } = init
   const source = createOwningStore(isRocksFolder(from) ? 'rocksdb' : 'leveldb', { path: from })
@@ -74,7 +74,7 @@ async function checkOf(
   return { check, keys }
 }
 
-/** The files with large blocks, and the one with the format and the height. */
+/** Copies the files with large blocks, and the file `HEAD` with the format and the height. */
 function copyFiles(from: string, to: string): void {
   for (const name of readdirSync(from)) {
     if (name !== 'HEAD' && !BLOCK_FILE.test(name)) continue

@@ -3,14 +3,14 @@ import { messageOf } from '@bcos-ts/common/internal'
 /** Temporary reasons why a disk refuses writes: it is full, a quota is used up, or it is read-only. */
 export type DiskRefusal = 'ENOSPC' | 'EDQUOT' | 'EROFS'
 
-/** LevelDB reports the system's messages without their codes. */
+/** The system's message for each refusal of a disk. LevelDB reports these messages without their codes. */
 const WORDS: readonly (readonly [DiskRefusal, string])[] = [
   ['ENOSPC', 'No space left on device'],
   ['EDQUOT', 'Disk quota exceeded'],
   ['EROFS', 'Read-only file system'],
 ]
 
-/** Finds such a reason in an error or its causes. */
+/** Finds a temporary refusal of the disk in an error or its causes. */
 export function diskRefusalOf(error: unknown): DiskRefusal | undefined {
   for (let one = error; one instanceof Error; one = one.cause) {
     const { message } = one
@@ -21,7 +21,7 @@ export function diskRefusalOf(error: unknown): DiskRefusal | undefined {
   return undefined
 }
 
-/** The message of LevelDB's driver only says that the operation failed. The reason is in its cause. */
+/** The reason for a failed operation. The message of LevelDB's driver only says that it failed, so the reason is taken from its cause. */
 export function reasonOf(error: unknown): string {
   const reason = messageOf(
     error instanceof Error && error.cause !== undefined ? error.cause : error,

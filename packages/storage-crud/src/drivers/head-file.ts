@@ -15,7 +15,7 @@ const DIGITS = 16
 export class HeadFile {
   readonly #path: string
   readonly #format: number
-  /** What the file says. It stays lower until {@link upgrade}. */
+  /** The format version that the file states. It stays lower than the current one until {@link upgrade}. */
   #storedFormat: number
   #file: number | undefined
   #block = -1
@@ -31,7 +31,7 @@ export class HeadFile {
     return this.#block
   }
 
-  /** Throws `PROTOCOL_NEWER_DATA`. Returns `false` when the file is damaged. */
+  /** Reads the file, and returns `false` when it is damaged. Throws `PROTOCOL_NEWER_DATA` for a newer format. */
   read(): boolean {
     if (!existsSync(this.#path)) return true
     const line = readFileSync(this.#path, 'latin1')
@@ -46,7 +46,7 @@ export class HeadFile {
     return true
   }
 
-  /** Called after the database has been opened. */
+  /** Opens or creates the file, and writes it durably. Called after the database has been opened. */
   start(block: number): void {
     const isNew = !existsSync(this.#path)
     this.#file = openSync(this.#path, isNew ? 'w+' : 'r+')
@@ -56,7 +56,7 @@ export class HeadFile {
     fsyncSync(this.#file)
   }
 
-  /** Called before rows are written. A database that was only read keeps its format. */
+  /** Raises the format in the file to the current one, before rows are written. A database that was only read keeps its format. */
   upgrade(): void {
     if (this.#storedFormat === this.#format || this.#file === undefined) return
     this.#write(this.#format)

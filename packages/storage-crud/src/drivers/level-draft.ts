@@ -16,9 +16,9 @@ import { RowWriter } from './rows-at.ts'
 export interface LevelDraft {
   start(): Promise<void>
   stop(): Promise<void>
-  /** Durable and atomic. Replaces the rows of its keys. */
+  /** Writes a batch durably and atomically. It replaces the rows of its keys. */
   write(batch: DraftBatch): Promise<void>
-  /** Reads no block from its file. */
+  /** Whether the draft has a key. For the key of a block, the block's file is not read. */
   has(table: string, key: ByteText): boolean
   select(table: string, key: ByteText): readonly StoredRow[]
   scan(): AsyncIterable<RowsOfKey>
@@ -78,7 +78,7 @@ export class DraftBatch {
     }
   }
 
-  /** The only row of a key. */
+  /** Adds a key with its only row. */
   addRow(table: string, key: Uint8Array, row: RawRow): void {
     const start = this.bytes
     if (table !== this.#table) [this.#table, this.#prefix] = [table, placeBytes(table, '')]
@@ -87,7 +87,7 @@ export class DraftBatch {
     this.#listOf(table).push(start, middle, this.#encoder.appendRow(row))
   }
 
-  /** Blocks first, so that large ones go to files. */
+  /** The writes of the batch, with blocks first, so that large ones go to files. */
   *writes(): Iterable<ByteWrite> {
     const bytes = this.#encoder.appended()
     for (const list of [this.#blocks, this.#others]) {

@@ -25,7 +25,7 @@ export interface StateView extends Pick<TableStorage, 'select' | 'scan'> {
 
 /** Reads a database from another thread than the one that writes it. */
 export interface LevelReader extends Startable {
-  /** The state after that block; `undefined` when the database has another height. */
+  /** The state after the block `blockNumber`; `undefined` when the database has another height. */
   at(blockNumber: number): StateView | undefined
   /** The state after the latest block. */
   latest(): StorageSnapshot
@@ -34,7 +34,7 @@ export interface LevelReader extends Startable {
 /** The database that another thread of this process has opened. */
 export interface LevelReaderInit {
   readonly path: string
-  /** The one that the database was opened with. */
+  /** The cipher that the database was opened with. */
   readonly cipher?: StoreCipher | undefined
   /**
    * Whether selected rows enter the cache that all threads share.
@@ -43,7 +43,7 @@ export interface LevelReaderInit {
   readonly cachesViews?: boolean
 }
 
-/** The other thread must have opened the database with `isShared`. */
+/** Creates a reader for a database that another thread has opened. That thread must have used `isShared`. */
 export function createLevelReader({
   path,
   cipher,

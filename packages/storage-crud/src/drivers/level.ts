@@ -54,7 +54,7 @@ export {
 export interface LevelStorageInit
   extends Omit<LevelByteStoreInit, 'isSecondary'>, Pick<StoragePlace, 'writer'> {
   /**
-   * RocksDB ignores the sizes of caches and buffers. A database keeps the library that has created it.
+   * The library that keeps the database. RocksDB ignores the sizes of caches and buffers. A database keeps the library that has created it.
    * @default 'leveldb'
    */
   readonly library?: 'leveldb' | 'rocksdb'
@@ -102,16 +102,16 @@ function embeddedEngine(library: EmbeddedLibrary): StorageEngine {
   }
 }
 
-/** Stored in the folder of the database. Both libraries ignore unknown files. */
+/** The file with the format and the height, in the folder of the database. LevelDB and RocksDB both ignore unknown files. */
 const HEAD_FILE = 'HEAD'
-/** See docs/reference/formats.md. Format 1 has no such file. */
+/** The current format version of an embedded database: see docs/reference/formats.md. Format 1 has no file `HEAD`. */
 const FORMAT = 6
 
 class LevelTables extends ByteTables implements LevelStorage {
   readonly #path: string
   readonly #level: LevelByteStore
   readonly #layers: BlockFileStore
-  /** Set when the data are not decrypted. */
+  /** The underlying store when no cipher is given; `undefined` with encryption. */
   readonly #plain: ByteStore | undefined
   readonly #logger: Logger
   readonly #onWriteFailure: (error: StorageWriteError) => void
@@ -164,7 +164,10 @@ class LevelTables extends ByteTables implements LevelStorage {
     }
   }
 
-  /** An encrypted database has refused the keys of another program before. */
+  /**
+   * Whether a database without encryption has no entries. An encrypted one counts as empty, because it has refused the keys of another
+   * program before.
+   */
   async #isEmpty(): Promise<boolean> {
     for await (const _ of this.#plain?.range() ?? []) return false
     return true

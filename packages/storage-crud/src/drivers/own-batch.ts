@@ -11,7 +11,10 @@ export function ownBatch(batch: WriteBatch): WriteBatch {
   return { ...batch, writes: form.rows.map(copyWrite) }
 }
 
-/** A delta comes from finished tables too, and reading all its rows is expensive. */
+/**
+ * Copies the rows of a write. A delta is not copied: it comes from finished tables, which never change their rows, and reading all its rows
+ * is expensive.
+ */
 const copyWrite = (write: KeyWrite): KeyWrite =>
   write.delta === undefined ? { ...write, rows: write.rows.map(copyRow) } : write
 

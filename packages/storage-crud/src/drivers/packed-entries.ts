@@ -11,7 +11,7 @@ import { placeBytes } from './places.ts'
 import { writeCellRow } from './row-codec.ts'
 import { FIRST_PACKED, HASH_BYTES, PACKED } from './transaction-places.ts'
 
-/** Plain data, so it can go to another thread. */
+/** The cells of a block and the places of its transactions, as plain data that can go to another thread. */
 export interface PackedRows {
   readonly blockNumber: number
   readonly cells: PackedCells | undefined
@@ -47,7 +47,7 @@ export class BlockEntries implements Iterable<ByteWrite> {
   }
 }
 
-/** One object for all entries of a batch. */
+/** A write that is reused for all entries of a batch. */
 class Entry implements ByteWrite {
   key = EMPTY_BYTES
   value = EMPTY_BYTES

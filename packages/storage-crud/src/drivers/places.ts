@@ -16,13 +16,13 @@ export function placeBytes(table: string, key: ByteText): Uint8Array {
   return Buffer.from(placeOf(table, key), 'latin1')
 }
 
-/** The same for batches, which are ordered by table. Reuses one buffer to avoid allocations. */
+/** Encodes the places of the keys of a batch, which is ordered by table. Reuses one buffer to avoid allocations. */
 export class PlaceWriter {
   readonly #scratch = new Scratch()
   #table: string | undefined
   #start = 0
 
-  /** Valid until the next call. */
+  /** The place of a key. The bytes are valid until the next call. */
   at(table: string, key: ByteText): Uint8Array {
     if (table !== this.#table) {
       this.#table = table

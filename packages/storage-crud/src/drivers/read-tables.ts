@@ -21,7 +21,7 @@ import {
   unpackRows,
 } from './transaction-places.ts'
 
-/** A longer key gets memory of its own, which is freed again. */
+/** Maximum length of a key that uses the shared buffer. A longer key gets memory of its own, which is freed again. */
 const SHORT_KEY = 1024
 const places = new PlaceWriter()
 
@@ -91,7 +91,7 @@ export async function* scanUnordered(
   for await (const one of rowsIn(view, range, since)) if (!without.includes(one.table)) yield one
 }
 
-/** The same by ascending table and key, for a store with an order. */
+/** The rows outside of some tables by ascending table and key, for a store with an order. */
 export async function* scanInOrder(
   view: ByteReader,
   without: readonly string[],
@@ -108,7 +108,7 @@ export async function* scanInOrder(
   if (isDue) yield* scanTable(view, TRANSACTIONS, '')
 }
 
-/** It leaves out the keys whose only row is not newer than the block `since`, without decoding them. */
+/** The rows in a range. Keys whose only row is not newer than the block `since` are left out, without being decoded. */
 async function* rowsIn(
   view: ByteReader,
   range: ByteRange,

@@ -19,11 +19,11 @@ export interface RecordStore {
   close(): Promise<void>
 }
 
-/** Most records are read once, at a start or before their removal. */
+/** Size of LevelDB's cache, which is small because most records are read once, at a start or before their removal. */
 const CACHE_BYTES = 1_048_576
-/** Less than this is not worth a compaction. */
+/** Minimum size of the removed records that is worth a compaction. */
 const REMOVED_BYTES_MIN = 4_194_304
-/** A compaction writes all records again, so it waits until this share of the folder has been removed. */
+/** The share of the folder that must have been removed before a compaction, which writes all records again. */
 const REMOVED_SHARE = 1 / 4
 
 /**

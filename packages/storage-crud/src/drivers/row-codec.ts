@@ -32,7 +32,7 @@ export class RowEncoder {
     this.#out = new ByteWriter(scratch)
   }
 
-  /** Valid until the next call. */
+  /** Encodes the rows of one key. The result is valid until the next call. */
   encode(rows: readonly StoredRow[]): Uint8Array {
     const out = this.#out
     out.at = 0
@@ -48,19 +48,19 @@ export class RowEncoder {
     return out.written()
   }
 
-  /** Valid until the next call. */
+  /** Encodes integers. The result is valid until the next call. */
   encodeIntegers(...values: readonly number[]): Uint8Array {
     return this.encodeList(values)
   }
 
-  /** The same for more numbers than a call takes. */
+  /** Encodes a list of integers, which may be longer than the arguments of a call can be. */
   encodeList(values: readonly number[]): Uint8Array {
     this.clear()
     for (const value of values) this.#out.integer(value)
     return this.appended()
   }
 
-  /** Of what was appended. */
+  /** The number of bytes that were appended. */
   get length(): number {
     return this.#out.at
   }
@@ -69,12 +69,12 @@ export class RowEncoder {
     this.#out.at = 0
   }
 
-  /** Valid until the next change. */
+  /** The bytes that were appended. They are valid until the next change. */
   appended(): Uint8Array {
     return this.#out.written()
   }
 
-  /** Returns the new length. */
+  /** Appends bytes, and returns the new length. */
   append(bytes: Uint8Array): number {
     this.#out.copy(bytes, 0, bytes.length)
     return this.length
@@ -145,7 +145,7 @@ export function decodeIntegers(value: Uint8Array, count: number): readonly numbe
   return Array.from({ length: count }, () => cursor.varint())
 }
 
-/** `Infinity` for a value that is not exactly one row. */
+/** The block number of the only row in a value; `Infinity` for a value that is not exactly one row. */
 export function blockOfOnlyRow(value: Uint8Array): number {
   if (value[0] !== VERSION || value[1] !== 1) return Infinity
   const cursor = new ByteCursor(value, 2)
@@ -157,11 +157,11 @@ export function blockOfOnlyRow(value: Uint8Array): number {
 export interface DecodeOptions {
   /** List to which the rows are added. @default a new list */
   readonly into?: StoredRow[]
-  /** Rows of earlier blocks get this block number. @default 0 */
+  /** The lowest block number in the result: rows of earlier blocks get this number. @default 0 */
   readonly raisedTo?: number
 }
 
-/** Throws a RangeError for invalid bytes. */
+/** Decodes the rows of one key. Throws a RangeError for invalid bytes. */
 export function decodeRows(
   value: Uint8Array,
   { into, raisedTo = 0 }: DecodeOptions = {},
@@ -179,12 +179,12 @@ export function decodeRows(
   return rows ?? []
 }
 
-/** Most rows have the fields of the one before, so equal names share one string with a computed hash. */
+/** The field names of the last decoded rows. Most rows have the fields of the one before, so equal names share one string with a computed hash. */
 const recentNames = Array.from({ length: 32 }, () => '')
 const NAME_BYTES_MAX = 127
 
 class RowCursor extends ByteCursor {
-  /** Texts are slices of one string, because a call into native code for each would cost more than all else. */
+  /** All bytes as one string, of which texts are slices. A call into native code for each text would cost more than all else. */
   readonly #all = bytesToText(this.bytes)
 
   override varint(): number {

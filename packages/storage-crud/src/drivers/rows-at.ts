@@ -20,9 +20,9 @@ import { decodeIntegers, type DecodeOptions, decodeRows, RowEncoder } from './ro
 import { packRows } from './transaction-places.ts'
 
 const PAGED = 2
-/** A few kilobytes for ordinary rows. */
+/** Number of rows in one page: a few kilobytes for ordinary rows. */
 const PAGE_ROWS = 32
-/** Keys with fewer rows have one value. */
+/** Number of rows from which a key is stored in pages. Keys with fewer rows have one value. */
 const PAGED_FROM = 64
 
 interface Header {
@@ -31,7 +31,7 @@ interface Header {
   readonly raisedTo: number
 }
 
-/** Throws a RangeError for invalid bytes. */
+/** Reads all rows of a key, from one value or from its pages. Throws a RangeError for invalid bytes. */
 export function readRows(store: Pick<ByteReader, 'get'>, place: Uint8Array): readonly StoredRow[] {
   const value = store.get(place)
   return value === undefined ? [] : rowsOfValue(store, place, value)

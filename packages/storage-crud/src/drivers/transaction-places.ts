@@ -14,12 +14,12 @@ import { decodeIntegers, type RowEncoder } from './row-codec.ts'
 
 export const TRANSACTIONS: string = SystemTableName.txHashToBlock
 
-/** Other values start with 1 to 3. */
+/** The first byte of a packed value. Other values start with 1 to 3. */
 export const PACKED = 4
 export const HASH_BYTES = 32
 const HASH = /^[0-9a-f]{64}$/
 
-/** The packed entries come after all others of the table. */
+/** The start of the packed entries, which come after all other entries of the table. */
 export const FIRST_PACKED: Uint8Array = placeBytes(TRANSACTIONS, '\u00FF')
 
 /** Memory for one packed key. */
@@ -28,7 +28,10 @@ export const emptyPlace = (): Uint8Array =>
 
 const shared = emptyPlace()
 
-/** Valid until the next call with the same memory. `undefined` for other tables, and for a key that is no hash. */
+/**
+ * The packed key of a transaction's hash, valid until the next call with the same memory. `undefined` for other tables, and for a key that
+ * is no hash.
+ */
 export function packedPlace(
   table: string,
   key: ByteText,
@@ -51,7 +54,7 @@ export function hashAt(bytes: Uint8Array): ByteText | undefined {
   return isPacked ? rangeToHex(bytes, FIRST_PACKED.length, bytes.length) : undefined
 }
 
-/** Valid until the next use of the encoder. `undefined` when the rows are not what a block writes. */
+/** The packed value for the row of a transaction, valid until the next use of the encoder. `undefined` when the rows are not what a block writes. */
 export function packRows(
   hash: ByteText,
   rows: readonly StoredRow[],
@@ -66,13 +69,13 @@ export function packRows(
   return encoder.encodeIntegers(PACKED, id, blockNumber, block, index)
 }
 
-/** -1 for text that a number does not give back. */
+/** The integer in a text, or -1 if the integer would not give the same text back. */
 function countOf(text: ByteText | undefined): number {
   const count = Number(text)
   return Number.isSafeInteger(count) && String(count) === text ? count : -1
 }
 
-/** `undefined` for a usual value. Throws a RangeError for invalid bytes. */
+/** The row in a packed value; `undefined` for a value that is not packed. Throws a RangeError for invalid bytes. */
 export function unpackRows(hash: ByteText, value: Uint8Array): readonly StoredRow[] | undefined {
   if (value[0] !== PACKED) return undefined
   const [, id = 0, blockNumber = 0, block, index] = decodeIntegers(value, 5)

@@ -10,7 +10,7 @@ export class WriteQueue {
     return this.#last !== undefined
   }
 
-  /** The write begins within this call, unless another one is in progress. */
+  /** Runs a write after the earlier ones. It begins within this call, unless another write is in progress. */
   async run(write: () => Promise<void>): Promise<void> {
     const turn = this.#last === undefined ? write() : this.#last.then(write, write)
     this.#last = turn

@@ -12,12 +12,15 @@ import { createSecondaryStore } from './embedded-store.ts'
 import { withLayers } from './layers.ts'
 import { BlockEntries, type PackedRows } from './packed-entries.ts'
 
-/** A smaller batch is written sooner than another thread wakes up. A group that has only such starts no thread. */
+/**
+ * Minimum number of entries in a batch for the writer thread. A smaller batch is written sooner than that thread wakes up, and a group with
+ * only smaller ones starts no thread.
+ */
 const ENTRIES_MIN = 128
-/** A slow disk may take this long for the last batch. */
+/** Time limit for the writer thread to stop. A slow disk may take this long for the last batch. */
 const STOP_MS = 60_000
 const DELETED = -1
-/** A batch up to this size is in memory that both threads keep. Only its used pages count. A larger batch is copied. */
+/** Size of the memory for a batch that both threads share. Only its used pages count. A larger batch is copied. */
 const SHARED_BYTES = 8_388_608
 
 /** Keys and values one after the other, with the length of each. */
@@ -49,19 +52,19 @@ interface WriterInit {
   readonly logger?: Logger | undefined
 }
 
-/** `inner` writes while the thread starts, and after it has ended. One batch at a time. */
+/** A store that writes large batches on another thread, one batch at a time. `inner` writes while that thread starts, and after it has ended. */
 export function withWriterThread(inner: ByteStore, init: WriterInit): ByteStore {
   const { path, writer, logger = silentLogger } = init
   let shared: Uint8Array | undefined
   let thread: Thread<LevelWriter> | undefined
-  /** A failed batch may have left a partial record, whichever thread has written it. */
+  /** The first write failure, which ends all writing. A failed batch may have left a partial record, whichever thread has written it. */
   let failure: StorageWriteError | undefined
   const onLost = ({ message }: Error): void =>
     logger.warn('The thread of the storage has ended, so the group writes its blocks itself', {
       reason: message,
     })
   const write = async (batch: Iterable<ByteWrite>): Promise<void> => {
-    // After a failure, the thread may still read it.
+    // The shared memory is not reused after a failure, because the writer thread may still read it.
     const memory = shared ?? new Uint8Array(new SharedArrayBuffer(SHARED_BYTES))
     shared = undefined
     const packed = pack(batch, memory)
@@ -101,7 +104,7 @@ export function withWriterThread(inner: ByteStore, init: WriterInit): ByteStore 
   }
 }
 
-/** Nobody knows whether the batch of a thread that has ended is durable. */
+/** The write failure that an error of the writer thread means, if any. An ended thread is one, because nobody knows whether its batch is durable. */
 function writeFailureOf(error: unknown, path: string): StorageWriteError | undefined {
   if (isBcosError(error, 'THREAD_ENDED'))
     return new StorageWriteError(path, messageOf(error), error)

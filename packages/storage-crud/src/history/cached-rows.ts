@@ -15,7 +15,7 @@ export class CachedRows {
   readonly #generationBytes: number
   #young: Generation = new Map()
   #old: Generation = new Map()
-  /** Of all that the young generation has taken, also of rows that were deleted again. */
+  /** The size of all rows that the young generation has taken, also of those that were deleted again. */
   #bytes = 0
 
   constructor(bytesMax: number) {

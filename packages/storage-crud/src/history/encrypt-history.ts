@@ -13,7 +13,10 @@ import { crc32 } from '../bytes/crc.ts'
 import { DamagedDatabaseError } from '../errors.ts'
 import { framed, HEAD_BYTES, HistoryFiles, pathOf } from './history-files.ts'
 
-/** A damaged record becomes a gap. Throws `STORAGE_DAMAGED` if a copy does not read back, and then the plain file stays. */
+/**
+ * Encrypts the files of a history. A damaged record becomes a gap. Throws `STORAGE_DAMAGED` if a copy does not read back, and then the
+ * plain file stays.
+ */
 export async function encryptHistory(path: string, cipher: StoreCipher): Promise<void> {
   if (!existsSync(path)) return
   const [place, draft] = [

@@ -15,12 +15,12 @@ import { UndoRecord } from './undo-record.ts'
 export const HISTORY_BLOCKS_DEFAULT = 1024
 export const FILE_BLOCKS = 128
 export const HEAD_BYTES = 12
-/** Files whose places of records stay in memory. */
+/** Number of files for which the positions of their records stay in memory. */
 const FILES_KEPT = 512
 
 /** Where the history of a group is. */
 export interface HistoryPlace {
-  /** A folder of its own. */
+  /** The folder of the history, which must hold nothing else. */
   readonly path: string
   readonly cipher?: StoreCipher | undefined
 }
@@ -78,7 +78,7 @@ export class HistoryFiles {
     return spans
   }
 
-  /** `undefined` when it is missing or damaged, or has another key. */
+  /** The record of a block; `undefined` when it is missing or damaged, or encrypted with another key. */
   read(block: number): UndoRecord | undefined {
     const file = fileOf(block)
     // The file may have grown, or have been written anew.

@@ -6,7 +6,7 @@ import { HistoryFiles, type HistoryPlace } from './history-files.ts'
 import { changedRows } from './row-changes.ts'
 import { isState, undone, type UndoRecord } from './undo-record.ts'
 
-/** Memory for indexed records. */
+/** Maximum memory for the cached records with their indexes. */
 const BYTES_MAX = 64 * 1024 * 1024
 
 type Rows = Pick<TableStorage, 'select'>
@@ -85,9 +85,9 @@ export class HistoryReader {
 }
 
 /**
- * Rows name the block that wrote them last, so a key that has not changed since `block` needs no record, and each
- * record leads to the change before it. That is slow for a key that changes often, whose first change after `block` is
- * then near. So the search goes both ways in turns, and needs no index over the blocks.
+ * The rows of a key after `block`. Rows name the block that wrote them last, so a key that has not changed since `block` needs no record,
+ * and each record leads to the change before it. That is slow for a key that changes often, whose first change after `block` is then near.
+ * So the search goes both ways in turns, and needs no index over the blocks.
  */
 function rowsAfter(
   block: number,

@@ -30,9 +30,9 @@ import { HistoryReader } from './history-reader.ts'
 import { changesOf, packedChangesOf, type UserWrites, userWritesOf } from './row-changes.ts'
 import { UndoEncoder } from './undo-record.ts'
 
-/** Blocks whose rows wait in memory for an index. One that is further behind reads the files. */
+/** Number of blocks whose rows wait in memory for the group's index. An index that is further behind reads the files. */
 const WAITING_MAX = 4
-/** Characters of the notes that stay in memory. */
+/** Maximum number of characters of the execution notes that stay in memory. */
 const NOTES_KEPT = 2_097_152
 const NOTE_OVERHEAD = 256
 
@@ -50,7 +50,7 @@ export interface StorageWithHistory extends TableStorage {
   readonly history: HistoryReader
   /** What a block did to the tables of applications; `undefined` for a block outside the history. */
   readonly rowChanges?: (block: number) => readonly ChangedRow[] | undefined
-  /** For the index: the same in a cheaper form, if that is in memory. The form can change in any release. */
+  /** What a block did to the tables of applications, in a cheaper form for the index, if that is in memory. The form can change in any release. */
   readonly packedChanges?: (block: number) => PackedChanges | undefined
   /** The notes of a block's execution; `undefined` for a block outside the history. */
   readonly notes?: (block: number) => string | undefined
@@ -69,7 +69,10 @@ export function withHistory(inner: TableStorage, init: HistoryInit): StorageWith
   const history = new HistoryReader(init)
   /** Recent blocks that wrote no table of an application. Most blocks are such, and need no reading. */
   const withoutRows = new Set<number>()
-  /** Exists from the first request on, because a node without an index never takes them. */
+  /**
+   * The writes of recent blocks that wait for the index. The map exists from the first request on, because a node without an index never
+   * takes them.
+   */
   let waiting: Map<number, UserWrites> | undefined
   const notes = new LruMap<number, string>(NOTES_KEPT, ({ length }) => length + NOTE_OVERHEAD)
   const known = <T>(block: number, read: () => T): T | undefined => {
@@ -180,7 +183,7 @@ class HistoryWriter {
     // The storage refuses any other block.
     const isNext = blockNumber - 1 === this.#inner.committedBlock()
     const end = isNext && this.#init.blocks > 0 ? this.#write(batch) : undefined
-    // A loss of power would cost a complete history more than its last blocks.
+    // A complete history is synced, because a loss of power would cost it more than its last blocks.
     if (end !== undefined && this.#init.blocks === Infinity) await this.#sync()
     await this.#inner.commit(batch)
     if (end !== undefined) this.#end = end
@@ -218,7 +221,7 @@ class HistoryWriter {
     return new Set(names.map((name) => Number.parseInt(name, 10)))
   }
 
-  /** Returns the end of the record. */
+  /** Writes the record of a block, and returns its end in the file. */
   #write(batch: WriteBatch): number | undefined {
     const { blockNumber } = batch
     const writes = packedOf(batch).rows
@@ -269,7 +272,7 @@ class HistoryWriter {
     }
   }
 
-  /** The next record that can be written removes the files before it. */
+  /** Ends the history after a failed write. The next record that can be written begins it anew, and removes the files before it. */
   #fail(error: unknown): void {
     this.#first = undefined
     this.close()
@@ -282,7 +285,10 @@ class HistoryWriter {
   }
 }
 
-/** The hash of a block and the last id of its rows. With them, a state is the same whichever way it came into a storage. */
+/**
+ * The mark that identifies a state: the hash of its block and the last id of its rows. With these two, a state is the same whichever way it
+ * came into a storage.
+ */
 function markOf(
   block: number,
   select: (table: string, key: string) => ReturnType<TableStorage['select']> | undefined,

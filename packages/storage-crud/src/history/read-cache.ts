@@ -12,15 +12,18 @@ import type { HistoryReader } from './history-reader.ts'
 import { isState } from './undo-record.ts'
 
 const BYTES_MAX = 32 * 1024 * 1024
-/** Following a block costs a read of the server and one of a file. After more blocks, the cache starts empty. */
+/**
+ * Maximum number of new blocks that the cache follows. Each costs a read of the server and one of a file, so after more blocks the cache
+ * starts empty.
+ */
 const FOLLOWED_BLOCKS_MAX = 64
 
-/** Limits the memory of {@link ReadCache.missed}. */
+/** Maximum number of keys in {@link ReadCache.missed}, to limit its memory. */
 const MISSED_MAX = 8192
 const MISSED_PLACE_BYTES_MAX = 512
-/** Keys in one request to the server. */
+/** Number of keys in one request to the server. */
 const BATCH_KEYS = 512
-/** A call reads so many rows one by one before it guesses. For fewer, a second execution would not pay. */
+/** Number of rows that a call reads one by one before it guesses that missing ones are absent. For fewer, a second execution would not pay. */
 const SINGLE_READS = 256
 
 type View = Pick<StorageSnapshot, 'select' | 'committedBlock' | 'prefetch'>
@@ -29,12 +32,12 @@ type View = Pick<StorageSnapshot, 'select' | 'committedBlock' | 'prefetch'>
 export class ReadCache {
   /** The number of reads since the last call of {@link resetCounts}. */
   reads = 0
-  /** The first keys among them that came from the server. */
+  /** The first keys that had to be read from the server since the last call of {@link resetCounts}. */
   missed: TableKey[] = []
   readonly #history: HistoryReader | undefined
   readonly #followedKeysMax: number
   readonly #cached = new CachedRows(BYTES_MAX)
-  /** Every cached row is that of the state after this block. */
+  /** The block whose state all cached rows show. */
   #block = -1
   #guesses: { singleReads: number; view?: View; readonly keys: Map<string, TableKey> } | undefined
 
@@ -73,7 +76,7 @@ export class ReadCache {
     }
   }
 
-  /** From now on, missing values read as absent after the first ones. */
+  /** Begins to guess: after the first few reads from the server, values that are not cached read as absent. */
   beginGuesses(): void {
     this.#guesses = { singleReads: 0, keys: new Map() }
   }
@@ -131,7 +134,7 @@ export class ReadCache {
     }
   }
 
-  /** Returns the number of keys. */
+  /** Removes keys from the cache, and returns their number. */
   #forget(table: string, keys: Iterable<string>): number {
     let count = 0
     for (const key of keys) {

@@ -44,11 +44,11 @@ const byPlace = (a: RowsOverTime, b: RowsOverTime): number =>
 /** What a block has written to the tables of applications. */
 export interface UserWrites {
   readonly rows: readonly RowsOverTime[]
-  /** They include those of other tables. */
+  /** The written plain cells, which also include those of other tables. */
   readonly cells: PackedCells | undefined
 }
 
-/** `undefined` when the writes lack some states of their rows. */
+/** The writes of a block to the tables of applications; `undefined` when the writes lack some states of their rows. */
 export function userWritesOf({ rows: all, cells }: PackedWrites): UserWrites | undefined {
   const rows = rowsOverTime(all)
   const hasCells = cells?.tables.some(({ name }) => isUserTable(name)) === true
@@ -59,7 +59,7 @@ export function changesOf({ rows, cells }: UserWrites): readonly ChangedRow[] {
   return changedRows(rows.concat((cells && rowsOverTime(writesOfCells(cells, 0))) ?? []))
 }
 
-/** The same without an object for each cell; `undefined` when there are no cells. */
+/** The changed rows of a block without an object for each cell; `undefined` when there are no cells. */
 export function packedChangesOf({ rows, cells }: UserWrites): PackedChanges | undefined {
   if (cells === undefined) return undefined
   const keys = rows
@@ -91,7 +91,7 @@ function isContained(some: Fields, others: Fields): boolean {
   return true
 }
 
-/** Sorted by name, because storage engines return fields in different orders. */
+/** The fields of a row as an object, sorted by name, because storage engines return fields in different orders. */
 function textsOf(fields: Fields): ChangedRow['after'] {
   if (fields === undefined) return null
   // Without a prototype to replace, a field may be called `__proto__`.

@@ -46,7 +46,7 @@ export class UndoEncoder {
     this.#out.at = start
   }
 
-  /** `storage` has the state before the batch. */
+  /** Encodes the record of what a batch replaces. `storage` has the state before the batch. */
   encode(mark: string, batch: WriteBatch, storage: Pick<TableStorage, 'select'>): Uint8Array {
     const { rows, cells } = packedOf(batch)
     this.#out.text(mark)
@@ -128,7 +128,7 @@ export class UndoEncoder {
     fields.forEach(this.#field)
   }
 
-  /** Every row repeats its key, which is most of a contract's row. */
+  /** Writes a field. A value that equals the key is only flagged: every row repeats its key, which is most of a contract's row. */
   readonly #field = (value: ByteText, name: string): void => {
     const isKey = value === this.#key
     this.#out.text(name)
@@ -142,16 +142,16 @@ const INDEX_BYTES = 100
 
 /** A record with an index of its keys. */
 export class UndoRecord {
-  /** Names the block and its state. */
+  /** The mark that identifies the block of this record and its state. */
   readonly mark: string
-  /** Approximate memory. */
+  /** The approximate memory of the record, in bytes. */
   readonly weight: number
   readonly #bytes: Uint8Array
-  /** Texts are slices of one string, because a call into native code for each would cost more than all else. */
+  /** All bytes as one string, of which texts are slices. A call into native code for each text would cost more than all else. */
   readonly #all: ByteText
   readonly #places = new Map<string, Map<ByteText, number>>()
 
-  /** Throws a RangeError for invalid bytes. */
+  /** Reads and indexes a record. Throws a RangeError for invalid bytes. */
   constructor(bytes: Uint8Array) {
     this.#bytes = bytes
     this.#all = bytesToText(bytes)
@@ -170,7 +170,7 @@ export class UndoRecord {
     this.weight = 2 * bytes.length + (count + this.#places.size + 10) * INDEX_BYTES
   }
 
-  /** A stored record can lack it. */
+  /** The notes of the block's execution. A stored record can lack them. */
   get notes(): string | undefined {
     return this.#places.get(NOTES)?.keys().next().value
   }
@@ -180,7 +180,7 @@ export class UndoRecord {
     return this.#places
   }
 
-  /** `undefined` when the block did not write the key. */
+  /** The former rows of a key; `undefined` when the block did not write the key. */
   undoOf(table: string, key: ByteText): Undo | undefined {
     const at = this.#places.get(table)?.get(key)
     if (at === undefined) return undefined

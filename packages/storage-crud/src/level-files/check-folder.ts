@@ -21,7 +21,7 @@ import { type LevelTable, type LevelVersion, readVersion } from './manifest.ts'
 import { systemFailureOf } from './system-failure.ts'
 import { damageOfTable } from './table-file.ts'
 
-/** Number of tables checked before the database opens, newest first. The others are checked while it runs. */
+/** Total size of the tables that are checked before the database opens, newest first. The others are checked while it runs. */
 const CHECKED_FIRST_BYTES = 32 * 1024 * 1024
 
 export const LOG: RegExp = /^\d+\.log$/
@@ -34,24 +34,24 @@ export interface LogCut {
 }
 
 export interface FolderFindings {
-  /** LevelDB must not open the database. */
+  /** Damage with which LevelDB must not open the database. */
   readonly damage?: DamagedDatabaseError
-  /** Damaged in the middle: earlier commits are intact, and everything later must be removed. */
+  /** The logs to truncate because of damage in the middle: earlier commits are intact, and everything later must be removed. */
   readonly cuts: readonly LogCut[]
   /** Tables that are not checked yet. */
   readonly unread: readonly string[]
 }
 
 export interface CurrentVersion extends LevelVersion {
-  /** The name of its file. */
+  /** The file name of the manifest. */
   readonly manifest: string
 }
 
 const NOTHING: FolderFindings = { cuts: [], unread: [] }
 
 /**
- * Read-only. The result may be wrong while a process uses the database. `examineLogs` gets the paths of the logs, and may throw
- * `STORAGE_DAMAGED`. Throws `STORAGE_OPEN_FAILED`.
+ * Examines the files of a database without changing them. The result may be wrong while a process uses the database. `examineLogs` gets the
+ * paths of the logs, and may throw `STORAGE_DAMAGED`. Throws `STORAGE_OPEN_FAILED`.
  */
 export function examineLevelFolder(
   path: string,
@@ -73,7 +73,7 @@ export function examineLevelFolder(
   }
 }
 
-/** Keeps a copy of each original log. */
+/** Truncates damaged logs, and keeps a copy of each original. */
 export function cutLogs(cuts: readonly LogCut[], logger: Logger): void {
   for (const { file, keptBytes } of cuts) {
     const copy = `${file}.damaged`
@@ -87,7 +87,7 @@ export function cutLogs(cuts: readonly LogCut[], logger: Logger): void {
   }
 }
 
-/** `undefined` for a database without data. */
+/** Reads the manifest that `CURRENT` names; `undefined` for a database without data. */
 export function readCurrentVersion(
   path: string,
   names: readonly string[],
@@ -131,7 +131,10 @@ function logsOf(path: string, names: readonly string[], version: LevelVersion): 
   return logs.map(({ name }) => join(path, name))
 }
 
-/** Batches after a lost one must not be applied. The last log may end with a partial record, the others may not. */
+/**
+ * Finds where logs must be truncated, because batches after a lost one must not be applied. The last log may end with a partial record, the
+ * others may not.
+ */
 function cutsOf(logs: readonly string[]): readonly LogCut[] {
   const scans = logs.map((file) => ({ file, bytes: readFileSync(file) }))
   const cuts: LogCut[] = []

@@ -32,7 +32,7 @@ export function isOpenInProcess(path: string): boolean {
       const file = fstatSync(Number(descriptor), { bigint: true })
       return file.dev === dev && file.ino === ino
     } catch {
-      // It was closed after the listing.
+      // The descriptor was closed after the listing.
       return false
     }
   })
@@ -62,7 +62,10 @@ export async function isInUse(path: string): Promise<boolean> {
   }
 }
 
-/** On Windows, ordinary users cannot create links. LevelDB opens its lock file exclusively there, so a second open fails. */
+/**
+ * Whether a lock file is in use on Windows, where ordinary users cannot create links. LevelDB opens its lock file exclusively there, so a
+ * second open fails.
+ */
 function isBusy(lock: string): boolean {
   try {
     closeSync(openSync(lock, 'r+'))

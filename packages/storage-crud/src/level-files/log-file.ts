@@ -92,7 +92,7 @@ function hasEmptySector(block: Uint8Array, from: number, to: number): boolean {
   return false
 }
 
-/** A remainder of a block that is too short for a header is padding. */
+/** The position of the next header from `at` on. A remainder of a block that is too short for a header is padding. */
 function nextHeader(at: number): number {
   const left = BLOCK_BYTES - (at % BLOCK_BYTES)
   return left < HEADER_BYTES ? at + left : at
@@ -102,7 +102,7 @@ function isOutOfPlace({ type }: LogPart, isWithin: boolean): boolean {
   return isWithin !== (type === Part.middle || type === Part.last)
 }
 
-/** `undefined` at the end of the file and for incomplete data. */
+/** Reads one part of a record; `undefined` at the end of the file and for incomplete data. */
 function readPart(bytes: Uint8Array, at: number): LogPart | undefined {
   const end = endOfPart(bytes, at)
   if (end === undefined) return undefined
@@ -129,7 +129,7 @@ function startsRecord(bytes: Uint8Array, at: number): boolean {
   return type === Part.full || type === Part.first
 }
 
-/** Continues after a damaged part, or in the next block when its length is invalid. */
+/** Whether a valid record follows damage. The search continues after a damaged part, or in the next block when the part's length is invalid. */
 function hasRecordBehind(bytes: Uint8Array, from: number): boolean {
   for (let at = from; at < bytes.length;) {
     if (startsRecord(bytes, at)) return true

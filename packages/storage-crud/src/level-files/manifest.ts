@@ -6,7 +6,7 @@ import { bytesToText, type ByteText } from '@bcos-ts/common'
 import { ByteCursor } from '../bytes/byte-cursor.ts'
 import { KEY_TAIL_BYTES } from './table-file.ts'
 
-/** Only RocksDB has those from 10 on. */
+/** The tags of the edits in a manifest. Only RocksDB has those from 10 on. */
 const Tag = {
   comparator: 1,
   logNumber: 2,
@@ -26,7 +26,7 @@ const Tag = {
 
 /** Tags with one number that a reader does not need. */
 const UNUSED: ReadonlySet<number> = new Set([Tag.oldestKeptLog, Tag.lastColumnFamily])
-/** RocksDB marks the tags that a reader may skip, and the fields of a file that it may not. */
+/** The bits by which RocksDB marks a tag that a reader may skip, and a field of a file that it may not skip. */
 const SKIPPABLE_TAG = 0x2000
 const NEEDED_FIELD = 0x40
 const LAST_FIELD = 1
@@ -34,7 +34,7 @@ const LAST_FIELD = 1
 export interface LevelTable {
   readonly number: number
   readonly level: number
-  /** Bytes. */
+  /** The size of the table file in bytes. */
   readonly size: number
   readonly firstKey: ByteText
   readonly lastKey: ByteText
@@ -43,12 +43,12 @@ export interface LevelTable {
 }
 
 export interface LevelVersion {
-  /** Batches of this log and later ones are not in tables; 0 for a database that was never opened. */
+  /** The number of the first log whose batches are not in tables yet; 0 for a database that was never opened. */
   readonly logNumber: number
   readonly previousLog: number
   /** The number of the latest entry at the time of the last edit. */
   readonly lastSequence: number
-  /** By number. */
+  /** The tables by their file number. */
   readonly tables: ReadonlyMap<number, LevelTable>
 }
 

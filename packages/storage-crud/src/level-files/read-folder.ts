@@ -22,12 +22,12 @@ import {
 
 /** The keys and values in the files of a stopped database. Every method throws `STORAGE_DAMAGED`, also for unknown formats. */
 export interface FolderReader {
-  /** Size of its tables and logs. */
+  /** Size of the database's tables and logs. */
   readonly bytes: number
   get(key: ByteText): Uint8Array | undefined
-  /** By ascending key, from a key on. */
+  /** The entries in ascending order of their keys, from a key on. */
   entries(from?: ByteText): Iterable<{ readonly key: ByteText; readonly value: Uint8Array }>
-  /** The part of {@link bytes} that belongs to lower keys, about. */
+  /** The approximate part of {@link bytes} that belongs to keys below this one. */
   bytesBefore(key: ByteText): number
 }
 
@@ -44,14 +44,14 @@ function openFolder(path: string): FolderReader | undefined {
   const version = readCurrentVersion(path, names)
   if (version === undefined) return undefined
   const logs = liveLogs(names, version).map(({ name }) => join(path, name))
-  // A database always has one. The name suggests that it can be deleted.
+  // A database always has a log, although the name `.log` suggests that the file can be deleted.
   if (logs.length === 0) throw new DamagedDatabaseError(path, 'its newest .log file is missing')
   return new Folder(path, tableFiles(path, names, version), logs)
 }
 
 type TableFile = LevelTable & { readonly name: string }
 
-/** A table of 64 MiB has about 16,000 blocks. */
+/** Maximum number of cached index entries, one for each block of a table. A table of 64 MiB has about 16,000 blocks. */
 const INDEX_ENTRIES_KEPT = 200_000
 const READ_AHEAD_BYTES = 262_144
 const BATCH_HEADER_BYTES = 12
@@ -166,7 +166,7 @@ class Folder implements FolderReader {
     return index
   }
 
-  /** Holds no descriptor between reads, so that nothing has to be closed. */
+  /** A reader for the bytes of a table file. It holds no descriptor between reads, so that nothing has to be closed. */
   #open({ name, size }: TableFile, aheadBytes: number): TableBytes {
     let [start, bytes] = [0, new Uint8Array(0)]
     const read = (offset: number, length: number): Uint8Array => {
@@ -201,7 +201,7 @@ class Folder implements FolderReader {
 
 /** A place in a sorted sequence of blocks. */
 class Position {
-  /** `undefined` at the end. */
+  /** The entry at this position; `undefined` at the end. */
   entry: TableEntry | undefined
   readonly #blocks: Iterator<readonly TableEntry[]>
   #block: readonly TableEntry[] = []
@@ -227,7 +227,7 @@ class Position {
   }
 }
 
-/** A batch has a sequence number and a count, and then its entries. */
+/** Applies a batch of a log to `entries`. A batch has a sequence number and a count, and then its entries. */
 function applyBatch(batch: Uint8Array, entries: Map<ByteText, Uint8Array | undefined>): void {
   const cursor = new ByteCursor(batch, BATCH_HEADER_BYTES)
   while (!cursor.isAtEnd) {

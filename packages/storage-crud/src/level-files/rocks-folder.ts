@@ -10,7 +10,7 @@ import { LOG } from './check-folder.ts'
 import { readingFiles } from './system-failure.ts'
 
 const MARKER = 'USES-ROCKSDB'
-/** What file systems and file managers add. */
+/** Matches the names that file systems and file managers add to a folder. */
 const IGNORED = /^(?:\..*|lost\+found)$/
 const WITH_DATA = /^(?:HEAD|\d+\.(?:log|sst|blob|blocks))$/
 const OPTIONS = /^OPTIONS-\d+$/

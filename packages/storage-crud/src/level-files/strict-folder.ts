@@ -86,7 +86,10 @@ export class StrictFolder {
     return { ...found, damage: new DamagedDatabaseError(this.#path, reason) }
   }
 
-  /** LevelDB ignores a torn record in a log, but may refuse one in its manifest. So only the manifest is cut. */
+  /**
+   * Reads the logs and the manifest, and returns what must be cut. LevelDB ignores a torn record in a log, but may refuse one in its
+   * manifest. So only the manifest is cut.
+   */
   #readLogs(logs: readonly string[], version: CurrentVersion): readonly LogCut[] {
     this.#sequence = version.lastSequence
     const written = logs
@@ -110,7 +113,7 @@ export class StrictFolder {
   }
 }
 
-/** A batch begins with the number of its first entry in 64 bits, and the count of its entries. */
+/** The number of the last entry of a batch. A batch begins with the number of its first entry in 64 bits, and the count of its entries. */
 function lastSequenceOf(batch: Uint8Array): number {
   return uint32At(batch, 0) + uint32At(batch, 4) * 2 ** 32 + uint32At(batch, 8) - 1
 }

@@ -6,7 +6,7 @@ import { messageOf } from '@bcos-ts/common/internal'
 import { describeDenial } from '@bcos-ts/common/internal/files'
 import { StorageOpenError } from '../errors.ts'
 
-/** A file is missing or of another kind, or the disk cannot return its bytes. */
+/** Matches the error codes that mean damage: a file is missing or of another kind, or the disk cannot return its bytes. */
 const OF_THE_FILES = /^E(?:NOENT|ISDIR|NOTDIR|IO|BADMSG|UCLEAN)$/
 
 /** `STORAGE_OPEN_FAILED` for an error of the system that says nothing about the data, such as a denied permission. */
@@ -18,7 +18,10 @@ export function systemFailureOf(path: string, error: unknown): StorageOpenError 
   return new StorageOpenError(path, reason, error)
 }
 
-/** Runs a read of the files of a database. Throws `STORAGE_OPEN_FAILED` for such an error, and others as they are. */
+/**
+ * Runs a read of the files of a database. An error of the system that says nothing about the data becomes `STORAGE_OPEN_FAILED`, and others
+ * are thrown as they are.
+ */
 export function readingFiles<T>(path: string, read: () => T): T {
   try {
     return read()

@@ -12,10 +12,10 @@ import { xxh3 } from './xxh3.ts'
 const LEVEL_FOOTER = { bytes: 48, magic: '57fb808b247547db' }
 const ROCKS_FOOTER = { bytes: 53, magic: 'f7cff485b741e288' }
 const FORMAT_MAX = 5
-/** Of a block and the byte with its compression. */
+/** Computes the checksum of a block together with the byte that names its compression. */
 type Checksum = (bytes: Uint8Array) => number
 
-/** By their number in RocksDB's footer. */
+/** The checksum functions by their number in RocksDB's footer. */
 const CHECKSUMS: Readonly<Record<number, Checksum>> = {
   1: maskedCrc32c,
   4: (bytes) => {
@@ -25,14 +25,14 @@ const CHECKSUMS: Readonly<Record<number, Checksum>> = {
 }
 /** Trailer of each block: its compression, and a checksum over both. */
 const TRAILER_BYTES = 5
-/** After the key of an entry: its type, and its sequence number. */
+/** Size of what follows the key of an entry: its type, and its sequence number. */
 export const KEY_TAIL_BYTES = 8
 const COMPRESSIONS = ['none', 'Snappy', 'zlib', 'bzip2', 'LZ4', 'LZ4HC', 'Xpress', 'Zstandard']
 
 /** The bytes of a table file. */
 export interface TableBytes {
   readonly size: number
-  /** The range is within the file. */
+  /** Reads a range, which must be within the file. */
   read(offset: number, length: number): Uint8Array
 }
 
@@ -42,13 +42,13 @@ interface Handle {
   readonly checksum: Checksum
 }
 
-/** A block of entries. */
+/** The entry of a table's index for one block of entries. */
 export interface IndexEntry extends Handle {
-  /** No key of the block is higher, and no key of the next one is lower. */
+  /** An upper bound for the keys of the block: none of them is higher, and no key of the next block is lower. */
   readonly limit: ByteText
 }
 
-/** `value` is absent for a deleted key. */
+/** A key of a table file with its value. `value` is absent for a deleted key. */
 export interface TableEntry {
   readonly key: ByteText
   readonly value: Uint8Array | undefined
@@ -100,7 +100,7 @@ export function readIndex(file: TableBytes): {
   return { meta, index }
 }
 
-/** The cursor is at the two handles. */
+/** Reads the footer of a table file. The returned cursor is at its two block handles. */
 function readFooter(file: TableBytes): {
   readonly footer: ByteCursor
   readonly checksum: Checksum
@@ -121,7 +121,7 @@ function readFooter(file: TableBytes): {
   return { footer: new ByteCursor(end, 1), checksum }
 }
 
-/** With the trailer. */
+/** Reads a block with its trailer, and verifies its checksum. */
 function checkedBytes(file: TableBytes, { offset, size, checksum }: Handle): Uint8Array {
   if (offset + size + TRAILER_BYTES > file.size) {
     throw new RangeError('a block lies outside of the file')
@@ -146,7 +146,7 @@ function readBlock(file: TableBytes, handle: Handle): Uint8Array {
   return block.subarray(0, end)
 }
 
-/** Keys share a prefix with the previous one. */
+/** Reads the keys of a block, each of which shares a prefix with the previous one. */
 class KeyReader {
   #bytes = new Uint8Array(256)
   length = 0
@@ -164,7 +164,7 @@ class KeyReader {
     for (let i = 0; i < own; i++) to[shared + i] = from[start + i]!
   }
 
-  /** Without its last bytes. */
+  /** The current key as text, without its last `tailBytes` bytes. */
   text(tailBytes: number): ByteText {
     if (this.length < tailBytes) throw new RangeError('a key is too short')
     return bytesToText(this.#bytes.subarray(0, this.length - tailBytes))
@@ -187,7 +187,10 @@ function namedValues(block: Uint8Array | undefined): ReadonlyMap<string, Uint8Ar
   return values
 }
 
-/** With deltas (format 4), values have no length, and after a shared prefix only the change of the block's size. */
+/**
+ * Reads the entries of an index block. With deltas (format 4), values have no length, and after a shared prefix only the change of the
+ * block's size.
+ */
 function indexEntries(
   block: Uint8Array,
   {
@@ -217,7 +220,7 @@ function indexEntries(
   return entries
 }
 
-/** By ascending key, and the newest entry of a key first. */
+/** The entries of a block by ascending key, and the newest entry of a key first. */
 export function readEntries(file: TableBytes, handle: Handle): readonly TableEntry[] {
   const entries: TableEntry[] = []
   const cursor = new ByteCursor(readBlock(file, handle))
@@ -233,7 +236,7 @@ export function readEntries(file: TableBytes, handle: Handle): readonly TableEnt
   return entries
 }
 
-/** For the type of an entry in a table or a log: 1 is a value, 0 and 7 are deletions. */
+/** Whether an entry of this type in a table or a log has a value: 1 is a value, 0 and 7 are deletions. */
 export function hasValue(type: number): boolean {
   if (type === 1) return true
   if (type === 0 || type === 7) return false

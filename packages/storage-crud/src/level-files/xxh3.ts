@@ -44,7 +44,7 @@ function avalanche(value: bigint): bigint {
   return mixed ^ (mixed >> 32n)
 }
 
-/** Throws a RangeError for fewer than 4 bytes, which no block of a table has. */
+/** The XXH3 hash of 64 bits. Throws a RangeError for fewer than 4 bytes, which no block of a table has. */
 export function xxh3(bytes: Uint8Array): bigint {
   const [view, { length }] = [viewOf(bytes), bytes]
   if (length <= 16) return length <= 8 ? ofTiny(view, length) : ofShort(view, length)

@@ -10,16 +10,16 @@ import {
 
 const WAITING_MAX = 4000
 const BATCH_CALLS = 500
-/** Time for a batch to fill. */
+/** How long the loader waits for a batch of calls to fill. */
 const COLLECT_MS = 20
-/** Each pass finds the rows that depend on those of the previous one. */
+/** Maximum number of passes over a batch of calls. Each pass finds the rows that depend on those of the previous one. */
 const PASSES = 4
 /** A tried call is checked after each `STEP_GAS`. It ends after `CALL_CHECKS` checks, or before an operation with more gas. */
 const STEP_GAS = 20_000
 const CALL_CHECKS = 12
 /** At most this many missing rows of one call are loaded. */
 const CALL_KEYS = 16
-/** After this much work, the loader rests for twice as long. */
+/** The time of work after which the loader rests for twice as long. */
 const WORK_MS = 5
 
 const TOO_LONG = new Error('the call is too long to try')
@@ -32,15 +32,15 @@ export interface CallSource {
 }
 
 interface Rows {
-  /** Runs without reading the storage. */
+  /** Runs `work` without reading the storage, and returns the keys that the cache lacked. */
   missedBy(work: () => void): readonly TableKey[]
-  /** Brings them into the cache. */
+  /** Brings the rows of these keys into the cache. */
   load(keys: readonly TableKey[]): Promise<void>
 }
 
 /** Tries the calls that a pool admits, and loads their rows in batches while the thread does other work. */
 export class CallLoader {
-  /** From a block that has missed rows, until a batch of calls misses none. */
+  /** Whether calls are tried. It is set by a block that has missed rows, and ends when a batch of calls misses none. */
   isNeeded = false
   readonly #source: CallSource
   readonly #rows: Rows
@@ -69,7 +69,7 @@ export class CallLoader {
         await this.#load(this.#waiting.splice(0, BATCH_CALLS))
       }
     } catch {
-      // A block meets the same error, and reports it.
+      // The error is ignored here: the execution of a block meets it too, and reports it.
     }
     this.#waiting = []
     this.#isRunning = false
@@ -84,7 +84,7 @@ export class CallLoader {
     }
   }
 
-  /** The calls that miss rows. */
+  /** Tries a batch of calls, and returns those that miss rows, with the missing keys. */
   async #try(batch: readonly Transaction[]): Promise<Map<Transaction, readonly TableKey[]>> {
     const { suite, pool, executor } = this.#source
     const missed = new Map<Transaction, readonly TableKey[]>()

@@ -28,28 +28,31 @@ import type {
 import { DatabaseUnavailableError } from '../server/server-errors.ts'
 import { CallLoader, type CallSource } from './call-loader.ts'
 
-/** Each pass finds the rows that depend on those of the previous one. */
+/** Maximum number of passes. Each pass finds the rows that depend on those of the previous one. */
 const PASSES_MAX = 8
-/** A few missing rows are read one by one. For more of them, another pass over the block is faster. */
+/** How long a block reads missing rows one by one. For more rows than that allows, another pass over the block is faster. */
 const WAIT_MS = 5
-/** Rows that were read in advance stay until the next block, and strangers choose those of admission. */
+/**
+ * Maximum number of keys that are read in advance for the admission of transactions. Such rows stay until the next block, and strangers
+ * choose them.
+ */
 const ADMISSION_KEYS_MAX = 20_000
 
-/** A row is not in memory. Contracts pass errors of the storage on, so this never becomes the result of a call. */
+/** The error for a row that is not in memory. Contracts pass errors of the storage on, so it never becomes the result of a call. */
 class RowMissing extends DatabaseUnavailableError {
   constructor() {
     super('', 'a row is not in memory yet')
   }
 }
 
-/** Shared, because creating an error is slow. */
+/** The one instance of the error for a missing row, because creating an error is slow. */
 const ROW_MISSING = new RowMissing()
 
 /** An execution that does not wait for the storage. */
 interface Pass {
   waitedMs: number
   readonly missing: TableKey[]
-  /** The reader keeps what it reads, so a missing value must not look absent. */
+  /** Whether the reader keeps what it reads, so that a missing value must not look absent. */
   readonly isKept?: boolean
 }
 
@@ -189,7 +192,7 @@ export class RowPrefetcher implements TableStorage {
       try {
         this.#readFor([...lookups.values()])
       } catch {
-        // The pool meets the same error, and reports it.
+        // The error is ignored here: the pool meets it too, and reports it.
       }
     }
   }
@@ -221,7 +224,7 @@ export class RowPrefetcher implements TableStorage {
     )
   }
 
-  /** Each pass reads the first missing row of every lookup. */
+  /** Loads the rows that some lookups need, in passes. Each pass reads the first missing row of every lookup. */
   #readFor(lookups: readonly (() => void)[]): void {
     for (let count = 0, left = lookups; count < PASSES_MAX && left.length > 1; count++) {
       const missing: TableKey[] = []
@@ -303,5 +306,5 @@ function accountsOf(block: Block, suite: CryptoSuite, rules: VersionRules): read
   return [...keys.values()]
 }
 
-/** Addresses up to 0xffff. */
+/** The prefix of the addresses up to 0xffff, those of native contracts. */
 const NATIVE = '0'.repeat(36)

@@ -9,7 +9,7 @@ export interface DatabaseTls {
   readonly caFile?: string | undefined
   /** PEM file of a client certificate. */
   readonly certFile?: string | undefined
-  /** PEM file of its private key. */
+  /** PEM file of the client certificate's private key. */
   readonly keyFile?: string | undefined
 }
 
@@ -24,7 +24,7 @@ export interface DatabaseAddress {
   readonly passwordFile?: string | undefined
   /** Replaces `password` with the value of this environment variable. */
   readonly passwordVariable?: string | undefined
-  /** Required for a server on another host. `false` sends the password and the data unencrypted. */
+  /** The TLS settings, which are required for a server on another host. `false` sends the password and the data unencrypted. */
   readonly tls?: DatabaseTls | false | undefined
   /** MongoDB: the database that contains the user. @default 'admin' */
   readonly authSource?: string | undefined
@@ -33,9 +33,9 @@ export interface DatabaseAddress {
 /** What a database contains. Everything is absent in an empty one. */
 export interface DatabaseState {
   readonly height?: number
-  /** 64 hexadecimal digits. */
+  /** The hash of the genesis block, 64 hexadecimal digits. */
   readonly genesisHash?: string
-  /** The process that uses it. */
+  /** The process that uses the database. */
   readonly holder?: string
   /** Tables with rows that only a node can read, because the server's own tables cannot contain them. */
   readonly incompleteTables?: readonly string[]
@@ -71,15 +71,15 @@ export function addressIn(init: DatabaseAddress): DatabaseAddress {
   return { host, port, user, password, database, passwordFile, passwordVariable, tls, authSource }
 }
 
-/** For messages; without the password. */
+/** The name of a database for messages, without the password. */
 export function databaseNameOf(system: string, { host, port, database }: DatabaseAddress): string {
   const hasPort = /[^:]:\d+$/.test(host)
   return `${system}://${hasPort ? host : `${host}:${port}`}/${database}`
 }
 
 /**
- * Call it for every new connection, so that a renewed password or certificate needs no restart. Throws
- * `STORAGE_OPEN_FAILED`.
+ * Reads the password and the TLS files of an address. Call it for every new connection, so that a renewed password or certificate needs no
+ * restart. Throws `STORAGE_OPEN_FAILED`.
  */
 export function readCredentials(system: string, address: DatabaseAddress): Credentials {
   const { passwordFile, passwordVariable, tls } = address
@@ -106,7 +106,7 @@ export function readCredentials(system: string, address: DatabaseAddress): Crede
   if (password?.includes('\uFFFD') === true)
     throw refusal('its password is not UTF-8 text; save the file that has it in UTF-8')
   if (password === undefined) {
-    // The name may be the password itself.
+    // The message leaves out the name of the variable, which may be the password itself.
     throw refusal('the environment variable for its password (db_passwd_env) is not set')
   }
   if (tls === undefined || tls === false) return { password, tls: undefined }

@@ -15,12 +15,12 @@ import { sizeOf } from '../snapshot/sorted-rows.ts'
 
 const KEYS_MAX = 2000
 const BYTES_MAX = 4 * 1024 * 1024
-/** Servers lock each table that a transaction creates or writes. */
+/** Maximum number of tables in one batch. Servers lock each table that a transaction creates or writes. */
 const TABLES_MAX = 100
 
 type Rows = AsyncIterable<RowsOfKey> | Iterable<RowsOfKey>
 
-/** In the order of the rows. A batch has each key once, with its latest rows. */
+/** Cuts rows into batches, in their order. A batch has each key once, with its latest rows. */
 export async function* batchesOf(rows: Rows): AsyncIterable<readonly RowsOfKey[]> {
   const batch = new Map<string, RowsOfKey>()
   const tables = new Set<string>()
@@ -39,8 +39,8 @@ export async function* batchesOf(rows: Rows): AsyncIterable<readonly RowsOfKey[]
 }
 
 /**
- * The same rows, each after the definition of its table. The tables whose rows come too early wait in a file in
- * `folder`, which has no name and so ends with the process.
+ * Reorders rows so that each comes after the definition of its table. The tables whose rows come too early wait in a file in `folder`,
+ * which has no name and so ends with the process.
  */
 export async function* definitionsFirst(rows: Rows, folder: string): AsyncIterable<RowsOfKey> {
   const defined = new Set<string>(SYSTEM_TABLES.keys())
@@ -64,7 +64,7 @@ export async function* definitionsFirst(rows: Rows, folder: string): AsyncIterab
 class RowFile {
   readonly #folder: string
   readonly #encoder = new RowEncoder()
-  /** Of the parts in the file. */
+  /** The lengths of the parts in the file. */
   readonly #lengths: number[] = []
   #file: FileHandle | undefined
   #records: Uint8Array[] = []

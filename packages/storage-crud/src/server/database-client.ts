@@ -5,11 +5,11 @@ import { storageErrorOf } from './errors.ts'
 import type { DatabaseOwner, DatabaseThread, ThreadData } from './messages.ts'
 import { DatabaseUnavailableError } from './server-errors.ts'
 
-/** The thread answers a read after 4 s at the latest, unless the server does not answer at all. */
+/** Time limit for a blocking read. The database thread answers after 4 s at the latest, unless the server does not answer at all. */
 const WAIT_MS = 8000
-/** For snapshots, which no block waits for. */
+/** Time limit for the reads of snapshots, which no block waits for. */
 const SNAPSHOT_WAIT_MS = 120_000
-/** After a failure, a client that fails fast refuses reads for this multiple of the time that it has lost. */
+/** The pause after a failure, as a multiple of the time that it has cost. A client that fails fast refuses reads during the pause. */
 const PAUSE_FACTOR = 3
 const CLOSE_MS = 5000
 
@@ -17,7 +17,7 @@ export interface DatabaseClientInit {
   readonly data: Omit<ThreadData, 'isReadable'>
   readonly threadFile: URL
   readonly logger: Logger
-  /** Another process has taken over the database, or it has lost commits. */
+  /** Called when another process has taken over the database, or the database has lost commits. */
   readonly onLost: (error: Error) => void
   /** Whether the process stays alive for an idle thread. @default true */
   readonly keepsAlive?: boolean
@@ -102,7 +102,7 @@ export class DatabaseClient {
     throw new DatabaseUnavailableError(this.#name, `no answer in ${WAIT_MS / 1000} s`)
   }
 
-  /** Blocks this thread too, for longer, and does not affect {@link callNow}. */
+  /** Blocks this thread until the answer arrives, with a longer time limit than {@link callNow}, which it does not affect. */
   waitFor<TName extends keyof DatabaseThread>(
     name: TName,
     ...args: Parameters<DatabaseThread[TName]>

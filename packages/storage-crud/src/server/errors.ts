@@ -14,7 +14,7 @@ export class DatabaseBehindError extends DatabaseUnavailableError {
   }
 }
 
-/** An error of the database thread with its class again. Every unknown one means that the database cannot be used. */
+/** Gives an error from the database thread its class again. Every unknown error means that the database cannot be used. */
 export function storageErrorOf(error: unknown, database: string): StorageError {
   if (!isBcosError(error)) return new DatabaseUnavailableError(database, messageOf(error))
   const detail = (name: string): string => String(error.details[name] ?? '')

@@ -10,7 +10,10 @@ import { BLOCK_TABLES } from '../snapshot/canonical.ts'
 const FIRST_ID = 2 ** 52
 const IDS_PER_BLOCK = 2 ** 20
 
-/** The id follows from the block and the position of a transaction, so a repeated write has the same one. */
+/**
+ * Gives a row of an old block with the id 0 its id for the server. That id follows from the block and the position of a transaction, so a
+ * repeated write has the same one.
+ */
 export function withIndexId(one: RowsOfKey): RowsOfKey {
   const [row, second] = one.rows
   if (row?.id !== 0 || second !== undefined || !BLOCK_TABLES.includes(one.table)) return one

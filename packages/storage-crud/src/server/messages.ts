@@ -9,10 +9,10 @@ import type { DatabaseAddress } from './address.ts'
 import type { RowsPacket } from './packets.ts'
 import type { DatabaseHead } from './server-database.ts'
 
-/** What the thread gets at its start. */
+/** What the database thread gets at its start. */
 export interface ThreadData<TSystem extends string = string> {
   readonly system: TSystem
-  /** Only reads, while another process writes. */
+  /** Whether the thread only reads, while another process writes. */
   readonly isView?: boolean
   readonly address: DatabaseAddress
   /** Format version of the chain. */
@@ -20,7 +20,7 @@ export interface ThreadData<TSystem extends string = string> {
   readonly owner: string
   readonly startTimeoutMs: number
   readonly retryMs: number
-  /** Its only number is 1 while the database can be read. */
+  /** A shared flag: its only number is 1 while the database can be read. */
   readonly isReadable: Int32Array
 }
 
@@ -42,17 +42,17 @@ export interface ViewCalls {
   openView(): Promise<{ readonly id: number; readonly block: number }>
   readView(id: number, places: readonly TableKey[]): Promise<RowsPacket>
   scanView(id: number, after: unknown, without: readonly string[]): Promise<RowsPage>
-  /** Without a number, it shows the latest block. */
+  /** Lists the rows of a table in the snapshot `id`, or without an id in the latest block. */
   rowsOf(id: number | undefined, table: string, from: ByteText): Promise<RowsPacket>
   closeView(id: number): Promise<void>
 }
 
-/** The functions of the thread. That of a view has only `open`, `read` and those for snapshots. */
+/** The functions of the database thread. The thread of a view has only `open`, `read` and those for snapshots. */
 export interface DatabaseThread extends ViewCalls {
   open(): Promise<DatabaseHead>
   read(places: readonly TableKey[]): Promise<RowsPacket>
   commit(batch: BatchPacket): Promise<DatabaseHead>
-  /** The other thread has seen the committed block. */
+  /** Lets reads show the committed block, once the thread of the node has seen it. */
   settle(): Promise<void>
   scan(after: unknown): Promise<RowsPage>
   rewrite(rows: RowsPacket): Promise<DatabaseHead>
@@ -62,9 +62,9 @@ export interface DatabaseThread extends ViewCalls {
   readRecord(name: string): Promise<Uint8Array | undefined>
 }
 
-/** What the thread reports. */
+/** What the database thread reports to the thread of the node. */
 export interface DatabaseOwner {
   log(level: LogLevel, message: string, fields: Readonly<Record<string, string | number>>): void
-  /** Another process has taken over the database, or it has lost commits. */
+  /** Reports that another process has taken over the database, or that the database has lost commits. */
   lost(error: PlainError): void
 }

@@ -45,7 +45,7 @@ export async function persistently<T>(
 
 const REASON_LENGTH_MAX = 300
 
-/** Messages of database systems can contain the statement, which can be megabytes long. */
+/** A short reason for an error. Messages of database systems can contain the statement, which can be megabytes long. */
 export function reasonOf(error: unknown): string {
   if (error instanceof DatabaseUnavailableError) return error.details.reason
   const [first] = error instanceof AggregateError ? error.errors : []

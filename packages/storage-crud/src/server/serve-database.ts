@@ -100,7 +100,7 @@ function serveWriter(
   }
 }
 
-/** The whole program of the thread. */
+/** Serves a database to the thread of the node. This is the whole program of the database thread. */
 export function serveDatabase<TSystem extends string>(
   driver: DatabaseDriver<TSystem>,
 ): Promise<void> {

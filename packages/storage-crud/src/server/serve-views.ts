@@ -9,12 +9,12 @@ import type { ViewCalls } from './messages.ts'
 import { packRows, type RowsPacket } from './packets.ts'
 import type { ServerDatabaseView } from './server-database.ts'
 
-/** A server keeps old versions of rows as long as a view is open. */
+/** How long the view for listings stays open while idle. A server keeps old versions of rows as long as a view is open. */
 const IDLE_MS = 1000
 /** How long the connection of a closed view waits for the next one. */
 const SPARE_MS = 10_000
 
-/** Rows of a server for the other thread. */
+/** Packs the rows that were read from a server, for the thread of the node. */
 export const packRead = (rows: readonly RowsOfKey[]): RowsPacket =>
   packRows(rows.map(withoutIndexId))
 
@@ -64,7 +64,10 @@ export function serveViews(
   }
 }
 
-/** A thread for calls opens a view for each call, and a new connection costs more than most calls. */
+/**
+ * Keeps the connection of a closed view for the next view. A thread for calls opens a view for each call, and a new connection costs more
+ * than most calls.
+ */
 class SpareView {
   #view: Promise<ServerDatabaseView | undefined> | undefined
   #idle: NodeJS.Timeout | undefined
@@ -91,7 +94,7 @@ class SpareView {
   }
 }
 
-/** Any client can ask for a listing, so all of them take turns on one connection. */
+/** Lists the keys of tables. Any client can ask for a listing, so all listings take turns on one connection. */
 class Listing {
   readonly #open: () => Promise<ServerDatabaseView>
   #view: ServerDatabaseView | undefined

@@ -5,25 +5,25 @@
 import type { ByteText, LogLevel } from '@bcos-ts/common'
 import type { RowsOfKey, TableKey } from '@bcos-ts/protocol/ports'
 
-/** The holder of a database extends its lease at this interval. */
+/** The interval at which the holder of a database extends its lease. */
 export const BEAT_MS = 3000
-/** A holder that has not written for this time has failed. */
+/** The term of a lease: a holder that has not written for this time has failed. */
 export const TERM_MS = 9000
 
 /** The rows of a key after a block. */
 export interface ServerWrite extends RowsOfKey {
   /**
-   * `undefined` when `rows` are all rows of the key. Otherwise they are only the changed and the added ones, and `true`
-   * gives the number of the block to all others too.
+   * Whether unchanged rows get the number of the block too, when `rows` are only the changed and the added ones. `undefined` when `rows`
+   * are all rows of the key.
    */
   readonly isRaised: boolean | undefined
-  /** The rows before the block, for some keys. */
+  /** The rows of the key before the block. Only some keys have them. */
   readonly before?: RowsOfKey['rows'] | undefined
 }
 
 /** The state of a database after its opening or a write. */
 export interface DatabaseHead {
-  /** -1 for an empty database. */
+  /** The number of the latest block; -1 for an empty database. */
   readonly block: number
   /** Tables whose writes must contain all rows of their keys. */
   readonly oddTables: readonly string[]
@@ -32,14 +32,14 @@ export interface DatabaseHead {
 /** Some rows of a scan. */
 export interface ScanPage<TPosition> {
   readonly rows: readonly RowsOfKey[]
-  /** Plain data; `undefined` after the last page. */
+  /** The position of the next page, as plain data; `undefined` after the last page. */
   readonly next: TPosition | undefined
 }
 
 /** What a database reports while it works. */
 export interface DatabaseEvents {
   log(level: LogLevel, message: string, fields?: Readonly<Record<string, string | number>>): void
-  /** Whether reads succeed. */
+  /** Reports whether reads succeed. */
   onReadable(isReadable: boolean): void
 }
 
@@ -56,19 +56,19 @@ export interface ServerReader<TPosition = unknown> {
 export interface ServerDatabase<TPosition = unknown> extends ServerReader<TPosition> {
   /** Takes the lease. It removes the rows of a load that has not ended. */
   open(): Promise<DatabaseHead>
-  /** Resolves when the block is durable. Reads show the state before it until {@link settle}. */
+  /** Writes a block, and resolves when it is durable. Reads show the state before it until {@link settle}. */
   commit(blockNumber: number, writes: readonly ServerWrite[]): Promise<DatabaseHead>
-  /** The other thread has seen the committed block. */
+  /** Lets reads show the committed block, once the thread of the node has seen it. */
   settle(): Promise<void>
   /** Replaces all rows of some keys, atomically and durably. The block stays the same. */
   rewrite(rows: readonly RowsOfKey[]): Promise<DatabaseHead>
   /** Marks the database as empty and removes all rows. Records stay. Calls of {@link rewrite} then fill it. */
   beginLoad(): Promise<void>
-  /** The loaded rows are the state after this block. */
+  /** Ends a load: the loaded rows are the state after this block. */
   endLoad(blockNumber: number): Promise<DatabaseHead>
   /** Extends the lease. Throws `DatabaseBehindError` too. */
   beat(): Promise<void>
-  /** Records are named values beside the rows, such as votes. */
+  /** Writes a record: a named value beside the rows, such as the votes. */
   writeRecord(name: string, bytes: Uint8Array): Promise<void>
   readRecord(name: string): Promise<Uint8Array | undefined>
 }
@@ -77,7 +77,7 @@ export interface ServerDatabase<TPosition = unknown> extends ServerReader<TPosit
 export interface ServerDatabaseView<TPosition = unknown> extends ServerReader<TPosition> {
   /** Shows the latest committed block, until the next call. */
   refresh(): Promise<DatabaseHead>
-  /** Frees what the server keeps for the shown block. With it, the view is used again after a {@link refresh}. */
+  /** Frees what the server keeps for the shown block. A view that has this method is used again after a {@link refresh}. */
   release?(): Promise<void>
   /** The next keys of a table in ascending order of their bytes, from a key on. No keys mean the end. */
   rowsOf(table: string, from: ByteText): Promise<readonly RowsOfKey[]>

@@ -12,7 +12,7 @@ import { createServerStorage, type ServerKind, type ServerStorageInit } from './
 
 const HEAD_FILE = 'sql.head'
 
-/** A database for one group of one node. The rest comes from the place at which the engine is opened. */
+/** The settings of a database for one group of one node. The other settings come from the place at which the engine is opened. */
 export type ServerEngineInit = Omit<ServerStorageInit, 'logger' | 'onWriteFailure' | 'headFile'>
 
 /**
@@ -37,7 +37,7 @@ export function serverEngine(kind: ServerKind, init: ServerEngineInit): StorageE
   }
 }
 
-/** For a process that waits for a database: its engine then notices at its start that blocks were lost. Returns `state`. */
+/** Notes the height of a database for a process that waits for it, so that its engine notices at its start that blocks were lost. Returns `state`. */
 export function noteHeight(dataFolder: string, state: DatabaseState): DatabaseState {
   const head = new HeadFile(join(dataFolder, HEAD_FILE))
   head.read()

@@ -45,7 +45,7 @@ export async function* rowsOfPages(
 interface TableStart {
   readonly table: string
   readonly from: ByteText
-  /** Without one, each page shows the latest block. */
+  /** The id of the view to read. Without one, each page shows the latest block. */
   readonly view?: number
 }
 

@@ -72,13 +72,13 @@ export interface ServerStorage extends TableStorage, Pick<EngineStorage, 'movedB
   prefetch(keys: readonly TableKey[]): void
   /** The highest block that was ever committed, as far as `headFile` knows. */
   knownBlock?(): number | undefined
-  /** Has the form of `VoteStore` of `@bcos-ts/consensus`. */
+  /** The store of the node's votes, in the form of `VoteStore` of `@bcos-ts/consensus`. */
   readonly votes: {
     persist(record: Uint8Array): Promise<void>
     restore(): readonly Uint8Array[]
     /** Why the node may have votes that are not stored here; `undefined` when it has none. */
     loss?(): string | undefined
-    /** For commands that fill the database with the data of another one. */
+    /** Replaces the stored votes, for commands that fill the database with the data of another one. */
     replace?(votes: CarriedVotes): Promise<void>
   }
 }
@@ -90,7 +90,7 @@ const VOTES = 'votes'
 const LOST = 'lost votes'
 const MOVED_BY = 'moved by'
 
-/** The tables in a database of that system. */
+/** Creates the storage for the tables in a database on this kind of server. */
 export function createServerStorage(
   { system, threadFile: ownThreadFile, readsConcurrently = false }: ServerKind,
   { rules = DEFAULT_RULES, logger = silentLogger, ...init }: ServerStorageInit,
@@ -121,7 +121,7 @@ interface ServerTablesParts {
   readonly onWriteFailure: (error: Error) => void
   readonly head: HeadFile | undefined
   readonly logger: Logger
-  /** For rows that wait during a load. */
+  /** The folder for rows that must wait during a load. */
   readonly folder: string
   readonly readsConcurrently: boolean
 }
@@ -134,9 +134,9 @@ class ServerTables implements ServerStorage {
   #client: DatabaseClient | undefined
   #committed = -1
   readonly #writes = new WriteQueue()
-  /** A stop does not queue behind writes, because it ends a long load. */
+  /** Orders starts and stops, apart from the writes. A stop does not queue behind writes, because it ends a long load. */
   readonly #startsAndStops = new WriteQueue()
-  /** See {@link LOST}. */
+  /** The last block that the node had when its votes were lost. See {@link LOST}. */
   #lostAt: number | undefined
   /** The stored votes, from their first reading until they change. The start of consensus then needs no server. */
   #votesRecord: Uint8Array | undefined
@@ -253,7 +253,7 @@ class ServerTables implements ServerStorage {
     assertWrites(rest.writes)
     try {
       this.#take(await client.call('commit', { ...this.#packetOf(rest), cells }))
-      // The next request reports a failure.
+      // A failure is ignored here, because the next request reports it.
       client.call('settle').catch(() => {})
     } catch (error) {
       if (error instanceof Error) this.#parts.onWriteFailure(error)

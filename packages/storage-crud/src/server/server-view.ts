@@ -30,14 +30,14 @@ export interface ServerViewInit extends DatabaseAddress {
 
 /** The tables of a node's database for another process, which cannot change them. */
 export interface ServerView extends Startable, Pick<TableStorage, 'select' | 'committedBlock'> {
-  /** Shows the latest block of the node. Resolves with `true` when it is another one. */
+  /** Moves the view to the latest block of the node. Resolves with `true` when the shown block has changed. */
   refresh(): Promise<boolean>
 }
 
 const START_TIMEOUT_MS = 60_000
 const KEYS_MAX = 100_000
 
-/** A view of a database of that system. */
+/** Creates a read-only view of a database on this kind of server. */
 export function createServerView(
   { system, threadFile: ownThreadFile }: ServerKind,
   init: ServerViewInit,

@@ -7,7 +7,7 @@ import {
   type Timers,
 } from '@bcos-ts/common/internal'
 
-/** A server gets the same time to accept the first connection. */
+/** How long the opening of a group is retried. A server gets the same time to accept the first connection. */
 const RETRY_FOR_MS = 60_000
 const PAUSE_MS = 1000
 /** The reasons of `DatabaseClient` for a late answer. */

@@ -26,7 +26,7 @@ export const BLOCK_TABLES: readonly string[] = [
   Name.blockToNonces,
 ]
 
-/** `undefined` for rows that belong to one node. */
+/** The rows of a key in the form that is equal on all nodes; `undefined` for rows that belong to one node. */
 export function canonicalRows({ table, key, rows }: RowsOfKey): RowsOfKey | undefined {
   if (table === Name.currentState && OWN_ROWS.has(key)) return undefined
   const emptied = BODY_FIELDS[table] ?? []
@@ -53,8 +53,8 @@ function canonicalRow(
 }
 
 /**
- * The complete rows again. `blockOf` returns the encoded block with a hash. It is called for the rows of blocks only, in
- * ascending order of hashes, and once for each of their two tables.
+ * Puts the content of blocks back into canonical rows. `blockOf` returns the encoded block with a hash. It is called for the rows of blocks
+ * only, in ascending order of hashes, and once for each of their two tables.
  */
 export function withBlocks(one: RowsOfKey, blockOf: (hash: string) => Uint8Array): RowsOfKey {
   if (BODY_FIELDS[one.table] === undefined) return one

@@ -55,11 +55,11 @@ function hasOwnRows(place: Uint8Array): boolean {
   return true
 }
 
-/** Returns `false` unless the value is one row with two fields, like a slot of a contract. See `row-codec.ts`. */
+/** Adds a value that is one row with two fields, like a slot of a contract, to a piece. Returns `false` for any other value. See `row-codec.ts`. */
 function addSingleRow(writer: PieceWriter, place: Uint8Array, value: Uint8Array): boolean {
   if (value[0] !== 1 || value[1] !== 1) return false
   const cursor = new ByteCursor(value, 2)
-  // The id, the block, and whether the row is removed.
+  // Skips the id, the block, and whether the row is removed.
   for (let number = 0; number < 3; number++) cursor.varint()
   if (cursor.varint() !== 2) return false
   const firstAt = cursor.at

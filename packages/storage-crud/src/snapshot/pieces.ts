@@ -6,7 +6,7 @@ import { Scratch } from '../bytes/scratch.ts'
 import { RowEncoder } from '../drivers/row-codec.ts'
 import { canonicalRows } from './canonical.ts'
 
-/** A key with its rows is never split, so a piece can be larger. */
+/** The target size of a piece. A key with its rows is never split, so a piece can be larger. */
 const PIECE_BYTES = 1_048_576
 
 /**
@@ -54,7 +54,7 @@ export class PieceWriter {
   }
 }
 
-/** Throws a RangeError for invalid bytes. */
+/** Decodes the rows in a piece of a snapshot. Throws a RangeError for invalid bytes. */
 export function rowsOfPiece(piece: Uint8Array): readonly RowsOfKey[] {
   return decodeRecords(bytesArgument(piece, 'piece'))
 }

@@ -62,7 +62,7 @@ async function* inOrder(held: Placed[]): AsyncIterable<RowsOfKey> {
   for (const { one } of held) yield one
 }
 
-/** Approximate bytes in memory. */
+/** The approximate memory of the rows of a key, in bytes. */
 export function sizeOf({ rows, key }: RowsOfKey): number {
   let bytes = ROW_OVERHEAD_BYTES + key.length
   for (const { fields } of rows) {

@@ -23,7 +23,7 @@ export class BlockReads {
     this.#block = block
   }
 
-  /** Throws `STORAGE_BLOCK_GAP` if the rows would contradict an earlier read. */
+  /** Reads the rows of a key. Throws `STORAGE_BLOCK_GAP` if they would contradict an earlier read. */
   select(table: string, key: ByteText): readonly StoredRow[] {
     const rows = this.#storage.select(table, key)
     const written = lastBlockOf(rows)
@@ -33,7 +33,7 @@ export class BlockReads {
     return rows
   }
 
-  /** Finished tables already show the changes of their own block, so its commit contradicts no read. */
+  /** Lets the reads include the block of these tables. Finished tables already show its changes, so its commit contradicts no read. */
   include(block: number): void {
     this.#block = Math.max(this.#block, block)
   }

@@ -42,28 +42,28 @@ export class BlockTable implements EditableTable {
   readonly accessList: readonly Address[]
   /** Whether a write had permission, even one that matched nothing or was reverted. */
   isFlagged = false
-  /** Its creation is undone. Objects of native contracts may still refer to it, and cannot write. */
+  /** Whether the creation of the table was undone. Objects of native contracts may still refer to it, and cannot write. */
   isClosed = false
   /** Number of writes of rows, including those applied from lanes. */
   writes = 0
-  /** Changes of plain cells are only here, and in no row. */
+  /** The cells that the block has used. Changes of plain cells are only here, and in no row. */
   readonly cells: TableCells
   /** Rows inserted in this block, by key, in order of insertion. */
   readonly newRows: Map<ByteText, Row[]> = new Map()
   /** Committed rows that this block updated or removed, by id. */
   readonly dirtyRows: Map<number, Row> = new Map()
-  /** A single id has no set, which would take more memory than its row. */
+  /** The ids of the updated rows, by key. A single id has no set, which would take more memory than its row. */
   readonly #updatedIds = new Map<ByteText, number | Set<number>>()
   readonly #declared: ReadonlySet<string>
   readonly #log: ChangeLog
   readonly #findsChangedRows: boolean
-  /** Only there can the sender of a transaction choose the length of values and conditions. */
+  /** Whether this is a user table. Only in those can the sender of a transaction choose the length of values and conditions. */
   readonly #isOfUsers: boolean
   readonly #read: (key: ByteText) => readonly StoredRow[]
   readonly #cache: CellSource | undefined
   /** Committed rows that this block has inserted under another key. */
   #moved: Set<Row> | undefined
-  /** It ends when a committed row is inserted again, because that row shares its id with a cell. */
+  /** Whether the table can have plain cells. That ends when a committed row is inserted again, because that row shares its id with a cell. */
   #hasPlainCells: boolean
 
   constructor(init: BlockTableInit) {
@@ -208,7 +208,7 @@ export class BlockTable implements EditableTable {
     return rows.length
   }
 
-  /** Whether this call made the row a changed one. */
+  /** Marks a committed row as changed. Returns whether it was unchanged before. */
   #makeDirty(key: ByteText, row: Row): boolean {
     if (this.#moved?.has(row) === true) this.#log.meter?.noteCppCrash()
     if (row.id === 0 || this.dirtyRows.has(row.id)) return false
@@ -358,7 +358,10 @@ export class BlockTable implements EditableTable {
     return this.#select(key, undefined)
   }
 
-  /** Order: committed rows by id, rows that match only since their update, new rows (protocol/tables §6). */
+  /**
+   * Selects the matching rows of a key, in this order: committed rows by id, rows that match only since their update, new rows
+   * (protocol/tables §6).
+   */
   #select(key: ByteText, condition: TableCondition | undefined): readonly Row[] {
     condition?.selectKey(this.keyField, key)
     this.#log.touches?.read(this.name, key)
@@ -391,7 +394,7 @@ export class BlockTable implements EditableTable {
     meter.search(rows * (1 + this.valueFields.length) + passes * (size?.fields ?? 0), bytes)
   }
 
-  /** A changed row counts with its old and its new values. */
+  /** The size of the names and values of these rows. A changed row counts with its old and its new values. */
   #capacityOf(committed: readonly StoredRow[], added: readonly Row[]): number {
     let bytes = 0
     for (const { id, fields } of committed) {
@@ -477,12 +480,12 @@ export class BlockTable implements EditableTable {
 
 const NO_ROWS: readonly Row[] = []
 const NO_CONDITION = { fields: 0, bytes: 0 }
-/** The fixed price of a selection covers so many rows. */
+/** Number of rows that the fixed price of a selection covers. */
 const FEW_ROWS = 8
-/** The code of an account is read only when it is in no cache of this process. */
+/** The key of an account's code, whose reads do not count as work: the code is read only when it is in no cache of this process. */
 const CACHED_KEY = 'code'
 
-/** After the commit, the storage has the new rows of the block too, and they must not be found twice. */
+/** The stored rows without those that the block has added. After the commit, the storage has the new rows too, and they must not be found twice. */
 function withoutAdded(stored: readonly StoredRow[], added: readonly Row[] = NO_ROWS) {
   const ids = new Set(added.map((row) => row.committedId))
   return stored.filter(({ id }) => !ids.has(id))

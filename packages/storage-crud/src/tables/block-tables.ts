@@ -58,11 +58,11 @@ export interface BlockTablesInit {
   readonly hash: Hash
   /** Rules of the chain's format version. @default those of 2.9 */
   readonly rules?: VersionRules | undefined
-  /** For a lane: the row cache that the thread of its group has lent. */
+  /** The row cache that the thread of the group has lent, when the tables are those of a lane. */
   readonly cells?: LentCells | undefined
 }
 
-/** Without `parentNumber`, the block follows the last one of the storage. */
+/** The options for the tables of a block without `parentNumber`, which follows the last block of the storage. */
 interface NextBlockInit extends Omit<BlockTablesInit, 'parentNumber'> {
   readonly storage: Pick<TableStorage, 'select' | 'takesDeltas' | 'committedBlock'>
   readonly parentNumber?: undefined
@@ -73,7 +73,7 @@ export function createBlockTables(init: BlockTablesInit | NextBlockInit): Editab
   return openBlockTables(init)
 }
 
-/** The same, with the members that only this package uses. */
+/** The tables of one block, like `createBlockTables`, with the members that only this package uses. */
 export function openBlockTables(init: BlockTablesInit | NextBlockInit): BlockTables {
   const parentNumber =
     init.parentNumber === undefined ? (init.storage.committedBlock() ?? -1) : init.parentNumber
@@ -100,7 +100,7 @@ export class BlockTables implements EditableTables {
   readonly #tables = new Map<string, BlockTable>()
   readonly copies: TableCopies = new TableCopies(this, this.#tables, this.#log)
   readonly #put: (PutRows | ReservedIds)[] = []
-  /** Tables of the current transaction. */
+  /** The tables that the current transaction has created. */
   readonly #created: { readonly name: string; readonly position: number }[] = []
   /** Tables opened before recording started. Their access lists are fixed. */
   readonly #settled = new Set<string>()
@@ -111,7 +111,7 @@ export class BlockTables implements EditableTables {
    */
   readonly #absent = new Map<string, number>()
 
-  /** The next three exist only for programs. */
+  /** The savepoints of a program. This field and the next two exist only for programs, not for contracts. */
   #savepoints: Savepoints | undefined
   #reads: BlockReads | undefined
   #ofProgram: Map<BlockTable, ProgramTable> | undefined
@@ -164,7 +164,7 @@ export class BlockTables implements EditableTables {
     return 0
   }
 
-  /** A program creates a table again after a rollback. With the same fields, its object of that table works again. */
+  /** Reopens a table that a program creates again after a rollback. With the same fields, the program's object of that table works again. */
   #reopen(table: BlockTable): void {
     const definition = this.#lookUp(table.name)!
     const { keyField, valueFields, accessList, isFlagged } = table
@@ -426,10 +426,7 @@ export class BlockTables implements EditableTables {
     return table
   }
 
-  /**
-   * The use of an open table depends on the time of its opening: its catalogue entry and its access list were read
-   * then.
-   */
+  /** Records the use of an open table as a read of its catalogue entry and its access list, because both were read when it was opened. */
   #noteUse(name: string, touches: Touches): void {
     if (touches.opened.has(name)) return
     touches.opened.add(name)
@@ -455,7 +452,10 @@ export class BlockTables implements EditableTables {
     }
   }
 
-  /** Fixed at the first opening in a block. Permissions granted in this block do not apply yet (protocol/permissions §2). */
+  /**
+   * The accounts that may write to a table, fixed at its first opening in a block. Permissions granted in this block do not apply yet
+   * (protocol/permissions §2).
+   */
   #accessList(name: string): readonly Address[] {
     const isItself = name === SystemTableName.tableAccess
     const rows = isItself
@@ -492,7 +492,7 @@ function changeOf(table: BlockTable, change: Pick<TableChange, 'isFlagged' | 'ro
   return { name, keyField, valueFields, isHashed, accessList, ...change }
 }
 
-/** Text that is not as long as an address counts as the zero address, which locks the table. */
+/** The address in an entry of an access list. Text that is not as long as an address counts as the zero address, which locks the table. */
 function addressOf(text: ByteText): Address {
   const digits = text.replace(/^0x/, '').toLowerCase()
   return /^[0-9a-f]{40}$/.test(digits) ? digits : '0'.repeat(40)

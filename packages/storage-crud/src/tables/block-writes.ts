@@ -44,8 +44,8 @@ interface Target {
 }
 
 /**
- * Every insertion assigns the next id to its row, in the order of the tables' names. A row that was inserted several
- * times has its last id in all places, so all ids are assigned before the first write.
+ * Makes the write batch of a block. Every insertion assigns the next id to its row, in the order of the tables' names. A row that was
+ * inserted several times has its last id in all places, so all ids are assigned before the first write.
  */
 export function batchOf(
   tables: readonly (BlockTable | PutRows | ReservedIds)[],
@@ -86,7 +86,10 @@ export function batchOf(
   return cells === undefined ? { ...batch, writes } : packedBatch(batch, { rows: writes, cells })
 }
 
-/** Changed rows outside of the state have no defined order. This is the one that C++ nodes were seen to log. */
+/**
+ * The changed and added rows of a table. Changed rows outside of the state have no defined order, so they get the one that C++ nodes were
+ * seen to log.
+ */
 function changesOf(table: BlockTable, added: readonly Row[], blockNumber: number): TableChanges {
   const dirty = [...table.dirtyRows.values()].filter((row) => !row.isDiscarded)
   const changed = table.isHashed ? dirty.toSorted((a, b) => a.id - b.id) : dirty.toReversed()
@@ -203,7 +206,7 @@ function changedRows(table: BlockTable, key: ByteText, blockNumber: number): Sto
   })
 }
 
-/** The row may be a duplicate of the changed one, so its own fields are kept. */
+/** A stored row with the fields of a changed one written over it. It may be a duplicate of the changed row, so its other fields are kept. */
 function withFieldsOf(changed: Row, row: StoredRow): Row {
   const kept = Row.of(row)
   for (const [field, value] of changed.fields()) kept.write(field, value)
@@ -220,10 +223,10 @@ interface WrittenCell {
   readonly isChanged: boolean
 }
 
-/** Keys with fewer rows are written completely. */
+/** Number of rows from which a key is written as a delta. Keys with fewer rows are written completely. */
 const DELTA_FROM = 64
 
-/** `undefined` for keys with few rows, and for changes other than updates and insertions. */
+/** The changes of a key as a delta; `undefined` for keys with few rows, and for changes other than updates and insertions. */
 function deltaOf({ table, key, blockNumber, added = [], isChanged }: WrittenCell) {
   if (!table.isHashed || (table.newRows.get(key) ?? []).some((row) => row.replacesKey)) {
     return undefined
@@ -256,7 +259,7 @@ function keptRows(table: BlockTable, key: ByteText): readonly StoredRow[] {
   return committed.every((row) => row.isRemoved) ? [] : committed
 }
 
-/** When several rows have the same id, an insertion sorts all rows of the key. */
+/** The kept rows of a key with the added ones. When several rows have the same id, an insertion sorts all rows of the key. */
 function withAdded(
   kept: readonly StoredRow[],
   key: ByteText,

@@ -7,29 +7,29 @@ import { InvalidArgumentError, typeNameOf } from '@bcos-ts/common/internal'
 import type { KeyWrite, StoredRow } from '@bcos-ts/protocol/ports'
 import { NotByteTextError } from '../errors.ts'
 
-/** The engine keeps byte text with one byte for each character, and then answers without reading it. */
+/** Matches a character above 255. The JavaScript engine keeps byte text with one byte for each character, and then answers without reading it. */
 const WIDE = /[\u0100-\uFFFF]/
 
 export const isByteText = (text: unknown): boolean => typeof text === 'string' && !WIDE.test(text)
 
-/** Throws {@link NotByteTextError} for other types than strings. It reads no text, so every read can afford it. */
+/** Throws {@link NotByteTextError} unless the table name and the key are strings. It reads no text, so every read can afford it. */
 export function assertStrings(table: string, key: ByteText): void {
   if (typeof table !== 'string' || typeof key !== 'string') assertPlace(table, key)
 }
 
-/** No row can be at another place, and its encoding would name a different key. */
+/** Whether a table name and a key are byte text. No row can be at any other place, whose encoding would name a different key. */
 export function isStorablePlace(table: string, key: ByteText): boolean {
   assertStrings(table, key)
   return !WIDE.test(key) && !WIDE.test(table)
 }
 
-/** Throws {@link NotByteTextError}. */
+/** Throws {@link NotByteTextError} unless the table name and the key are byte text. */
 export function assertPlace(table: string, key: ByteText): void {
   if (!isByteText(table)) throw new NotByteTextError('a table name', typeNameOf(table))
   if (!isByteText(key)) throw new NotByteTextError(`a key of the table ${table}`, typeNameOf(key))
 }
 
-/** Throws {@link NotByteTextError}. */
+/** Throws {@link NotByteTextError} unless the name and the value of a field are byte text. */
 export function assertField(value: ByteText, name: string): void {
   if (!isByteText(name)) throw new NotByteTextError('a field name', typeNameOf(name))
   if (!isByteText(value))
@@ -48,7 +48,7 @@ function assertRow({ id, blockNumber, fields }: StoredRow): void {
   fields.forEach(assertField)
 }
 
-/** For batches that a program has built itself. Throws {@link NotByteTextError}. */
+/** Throws {@link NotByteTextError} unless all texts of the writes are byte text. For batches that a program has built itself. */
 export function assertWrites(writes: readonly KeyWrite[]): void {
   for (const write of writes) {
     assertPlace(write.table, write.key)

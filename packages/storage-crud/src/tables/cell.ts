@@ -6,15 +6,15 @@ import type { Row } from './row.ts'
 /** How transactions have used a cell, as bits. */
 export const Use = { read: 1, written: 2, summed: 4 } as const
 
-/** The names of a table. */
+/** The name of a table, and the names of its key field and value field. */
 export interface TableShape {
   readonly name: string
   readonly keyField: string
-  /** `undefined` for a table without plain cells. */
+  /** The only value field; `undefined` for a table without plain cells. */
   readonly valueField: string | undefined
 }
 
-/** Only a table of the state with one value field has plain cells. */
+/** The shape of a table. Only a table of the state with one value field has plain cells. */
 export function shapeOf({
   name,
   keyField,
@@ -38,21 +38,21 @@ export function shapeOf({
 export class Cell {
   readonly table: TableShape
   readonly key: ByteText
-  /** Bits of {@link Use}. */
+  /** How transactions have used the cell, as bits of {@link Use}. */
   use = 0
-  /** Position of the last transaction that has written it, or else of the first that has read it. */
+  /** Position of the last transaction that has written the cell, or else of the first that has read it. */
   user = 0
-  /** The rows before the block. `undefined` while it is plain or unread. */
+  /** The rows before the block. `undefined` while the cell is plain or unread. */
   committed: readonly StoredRow[] | undefined = undefined
-  /** When a changed cell stops being plain, this row takes over its value. */
+  /** The row that takes over the value of a changed cell when the cell stops being plain. */
   row: Row | undefined = undefined
-  /** The members below this one have a meaning only while it is `true`. */
+  /** Whether the cell is plain. The members below have a meaning only while this is `true`. */
   isPlain = false
   /** Whether the block has written the cell. It stays `true` after a rollback, as it does for a row. */
   isChanged = false
   id = 0
   blockBefore = 0
-  /** The order of the two fields in the storage. */
+  /** Whether the key field precedes the value field in the storage. */
   isKeyFirst = false
   before: ByteText = ''
   value: ByteText = ''
@@ -104,7 +104,7 @@ export class Cell {
     return this.capacityWith(this.before) + (this.isChanged ? this.capacityWith(this.value) : 0)
   }
 
-  /** Size of the names and values of its row with this value. */
+  /** Size of the names and values of the cell's row, if it had this value. */
   capacityWith(value: ByteText): number {
     const { keyField, valueField = '' } = this.table
     return keyField.length + valueField.length + this.key.length + value.length

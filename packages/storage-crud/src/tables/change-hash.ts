@@ -25,7 +25,7 @@ export function encodeChanges(tables: Iterable<BlockTable>): Uint8Array {
   return textToBytes(records.join(''))
 }
 
-/** The changes of one key are in the order of its rows. */
+/** The changes of a table by key. Those of one key are in the order of its rows. */
 function changesOf(table: BlockTable): (readonly [key: ByteText, change: ByteText])[] {
   table.cells.allAsRows()
   const changes: (readonly [ByteText, ByteText])[] = []

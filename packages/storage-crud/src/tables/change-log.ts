@@ -11,7 +11,7 @@ interface Replacement {
   readonly row: Row | Cell
   readonly field: string
   readonly old: ByteText | undefined
-  /** Another field that the same call replaced. */
+  /** Whether the same call has replaced another field before this one. */
   readonly isLater: boolean
 }
 
@@ -26,7 +26,7 @@ const ANY_SAVEPOINT = Infinity
 export class ChangeLog {
   /** Recorded accesses, if enabled. */
   touches: Touches | undefined
-  /** One row is in several places, or a committed row is among the new ones. Recorded changes cannot describe that. */
+  /** Whether one row is in several places, or a committed row is among the new ones. Recorded changes cannot describe that. */
   hasSharedRows = false
   meter: TableMeter | undefined
   /** Number of rollbacks so far. */
@@ -35,7 +35,10 @@ export class ChangeLog {
   isSumming = false
   /** Position of the current transaction. */
   #position = 0
-  /** Those from `#count` on are outdated. A new list for each transaction would cost more than its changes. */
+  /**
+   * The changes of the current transaction; those from `#count` on are outdated. A new list for each transaction would cost more than its
+   * changes.
+   */
   readonly #changes: Change[] = []
   #count = 0
   /** The savepoint at the start of the current transaction. It is above those of all earlier transactions. */
@@ -53,7 +56,7 @@ export class ChangeLog {
     if (this.isFinished) throw new FinishedTablesError()
   }
 
-  /** `use` is a bit of {@link Use}. */
+  /** Records that the current transaction has used a cell. `use` is a bit of {@link Use}. */
   used(cell: Cell, use: number): void {
     if (cell.use === 0 || use === Use.written) cell.user = this.#position
     cell.use |= this.isSumming ? Use.summed : use
@@ -114,8 +117,8 @@ export class ChangeLog {
   }
 
   /**
-   * Restores old values in the order in which they were replaced. The order matters when one row is in several places:
-   * the value restored last remains.
+   * The position of the first change of the last call. A rollback restores the old values of one call in the order in which they were
+   * replaced. That order matters when one row is in several places: the value restored last remains.
    */
   #startOfLastCall(): number {
     let start = this.#count - 1

@@ -57,16 +57,16 @@ export class KeyMatcher implements Matcher {
 
 /** Conditions per field, as C++ nodes interpret them (protocol/tables §5). */
 export class TableCondition implements Condition, Matcher {
-  /** Most conditions of contracts are empty, and live as long as their block. They get no map. */
+  /** The allowed range of each field. Most conditions of contracts are empty and live as long as their block, so they get no map. */
   #ranges: Map<string, FieldRange> | undefined
-  /** Without a map: the field and the key of the last selection, which are all that the condition has. */
+  /** The field and the key of the last selection, for a condition that has nothing else and therefore no map. */
   #keyField: string | undefined
   #key: ByteText = ''
   readonly #rules: VersionRules
   readonly #checksArguments: boolean
   /** The comparisons of a program, without those that it has replaced. Contracts have no list. */
   #given: readonly Given[] | undefined
-  /** In the copy for a program's selection: what decides in place of the ranges. */
+  /** The exact comparisons that decide in place of the ranges, in the copy for a program's selection. */
   #exact: readonly Comparison[] | undefined
   #offset = -1
   #count = -1
@@ -78,7 +78,10 @@ export class TableCondition implements Condition, Matcher {
     this.#given = checks.servesProgram ? [] : undefined
   }
 
-  /** Returns the condition, because JavaScript would pass `undefined` for `newCondition().eq(…)`, which means all rows. */
+  /**
+   * Adds a comparison. Returns the condition, because JavaScript would otherwise pass `undefined` for `newCondition().eq(…)`, which means
+   * all rows.
+   */
   #add(field: string, operation: Operation, given: ByteText): this {
     // A program in JavaScript may compare with an integer, which means its decimal digits.
     const isInteger = typeof given === 'bigint' || Number.isSafeInteger(given)
@@ -101,7 +104,7 @@ export class TableCondition implements Condition, Matcher {
     return this.#ranges
   }
 
-  /** Each selection changes its condition permanently. A selection of another key overwrites this part. */
+  /** Adds the key of a selection to the condition, permanently. A selection of another key overwrites this part. */
   selectKey(field: string, key: ByteText): void {
     const isAlone = this.#ranges === undefined && (this.#keyField ?? field) === field
     if (!isAlone || this.#given !== undefined || !isByteText(key)) return void this.eq(field, key)
@@ -157,7 +160,7 @@ export class TableCondition implements Condition, Matcher {
     return this.#copy(ofValues)
   }
 
-  /** Throws `PROTOCOL_INVALID_CONDITION` if the comparisons have two meanings, or 2.x would misread them for any rows. */
+  /** The comparisons of value fields. Throws `PROTOCOL_INVALID_CONDITION` if they have two meanings, or 2.x would misread them for any rows. */
   #ofValues(target: ConditionTarget, isWrite: boolean): readonly Given[] {
     if (this.#given === undefined)
       throw new InvalidArgumentError('a condition', 'must come from newCondition of these tables')
@@ -177,7 +180,7 @@ export class TableCondition implements Condition, Matcher {
     return copy
   }
 
-  /** What is compared with each row. */
+  /** The number of fields and bytes that are compared with each row. */
   size(): { readonly fields: number; readonly bytes: number } {
     if (this.#ranges === undefined)
       return { fields: Number(this.#keyField !== undefined), bytes: 2 * this.#key.length }
@@ -188,13 +191,13 @@ export class TableCondition implements Condition, Matcher {
     return { fields: this.#ranges.size, bytes }
   }
 
-  /** Whether it asks only for the key of a plain cell, without a limit. As any selection, this writes the key into it. */
+  /** Whether the condition asks only for the key of a plain cell, without a limit. As any selection does, this writes the key into the condition. */
   asksOnlyFor(cell: Cell): boolean {
     this.selectKey(cell.table.keyField, cell.key)
     return this.asksOnlyForKey()
   }
 
-  /** After {@link selectKey}: whether it has no other comparison, and no limit. */
+  /** Whether the condition has no limit, and no comparison except that of {@link selectKey}. Call it after that method. */
   asksOnlyForKey(): boolean {
     return (this.#ranges?.size ?? 1) === 1 && !this.#hasLimit
   }
@@ -228,11 +231,14 @@ export class TableCondition implements Condition, Matcher {
 }
 
 interface Given extends Comparison {
-  /** It has replaced a comparison that the program may have meant to keep, such as the first of two `ne`. */
+  /** Whether this comparison has replaced one that the program may have meant to keep, such as the first of two `ne`. */
   readonly isUnclear: boolean
 }
 
-/** As in 2.x, `eq` and `ne` replace all of their field, a bound replaces that of its side, and two bounds replace all. */
+/**
+ * Adds a comparison to a list. As in 2.x, `eq` and `ne` replace all comparisons of their field, a bound replaces that of its side, and two
+ * bounds replace all.
+ */
 function withReplacement(given: readonly Given[], next: Comparison): readonly Given[] {
   const own = given.filter(({ field }) => field === next.field)
   const isOfSide = ({ operation }: Comparison) => operation[0] === next.operation[0]

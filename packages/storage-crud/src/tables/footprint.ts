@@ -12,9 +12,9 @@ import { assert } from '@bcos-ts/common'
 import { mix } from '../cache/cell-record.ts'
 import { Use } from './cell.ts'
 
-/** A cell takes four numbers: the two halves of its hash, the bits of its use, and the position of a transaction that used it. */
+/** The numbers per cell in a footprint: the two halves of its hash, the bits of its use, and the position of a transaction that used it. */
 const WIDTH = 4
-/** The search ends after this many conflicts, which is enough to find the contract functions that cause them. */
+/** Number of conflicts after which the search ends. It is enough to find the contract functions that cause them. */
 const CONFLICTS_MAX = 64
 
 /** The cells that one batch has used. */
@@ -67,7 +67,7 @@ export class Footprint {
 
 /** A transaction that has used a cell. */
 interface User {
-  /** The index of its batch. The port `TrackedTables` calls a batch a share. */
+  /** The index of the transaction's batch. The port `TrackedTables` calls a batch a share. */
   readonly share: number
   readonly position: number
 }

@@ -1,13 +1,13 @@
-/** A radix sort by digits of up to this size. A sort by comparisons would take as long as the hash of the rows. */
+/** The largest radix of the sort by ids. A sort by comparisons would take as long as the hash of the rows. */
 const RADIX_MAX = 512
 
 /** Puts pieces of bytes one after the other, in ascending order of their ids. */
 export class Layout {
-  /** Of all pieces. */
+  /** The total length of all pieces. */
   length = 0
   readonly #ids: Float64Array
   readonly #lengths: Int32Array
-  /** Most tables have few changes. */
+  /** The radix of the sort, which follows the number of pieces because most tables have few changes. */
   readonly #radix: number
   #count = 0
   #least = Infinity

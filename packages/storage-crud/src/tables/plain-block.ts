@@ -99,7 +99,7 @@ function runStep<T>(tables: BlockTables, run: () => T): T {
   }
 }
 
-/** The writes after an `await` would lie outside of the step. */
+/** The error for a step that is asynchronous, whose writes after an `await` would lie outside of the step. */
 const notSynchronous = (): InvalidArgumentError =>
   new InvalidArgumentError(
     'a step',

@@ -59,7 +59,7 @@ export interface PlainTable<TKey extends string = string, TField extends string 
 
 const LONE_SURROGATE = /\p{Surrogate}/u
 
-/** Throws `COMMON_INVALID_ARGUMENT` for all that UTF-8 would not give back unchanged. */
+/** Encodes Unicode text as UTF-8 byte text. Throws `COMMON_INVALID_ARGUMENT` for all that UTF-8 would not give back unchanged. */
 export function encodeText(text: unknown, what: string): ByteText {
   if (typeof text !== 'string')
     throw new InvalidArgumentError(what, `must be a string, but has the type ${typeNameOf(text)}`)
@@ -71,7 +71,7 @@ export function encodeText(text: unknown, what: string): ByteText {
   return utf8ToText(text)
 }
 
-/** Bytes that are no UTF-8 were written through an entry, and stay one character each. */
+/** Decodes stored UTF-8. Bytes that are no UTF-8 were written through an entry, and stay one character each. */
 export function decodeText(stored: ByteText): string {
   const text = textToUtf8(stored)
   return text.includes('\uFFFD') && utf8ToText(text) !== stored ? stored : text
@@ -83,7 +83,10 @@ const readsAs = (stored: ByteText | undefined, wanted: ByteText): boolean =>
 const decodeRow = (row: Row): PlainRow =>
   Object.fromEntries(row.fields().map(([name, value]) => [decodeText(name), decodeText(value)]))
 
-/** The fields of a class or a Map would not be listed, and an empty filter or range matches everything. */
+/**
+ * Throws unless an argument is a plain object. The fields of a class or a Map would not be listed, and an empty filter or range matches
+ * everything.
+ */
 function assertPlainObject(given: object, what: string, example: string): void {
   const prototype: unknown = typeNameOf(given) === 'Object' ? Object.getPrototypeOf(given) : {}
   if (prototype !== null && Object.getPrototypeOf(prototype) !== null)
@@ -158,7 +161,7 @@ export class ObjectTable implements PlainTable {
     return this.#table.writable().removeRows(storedKey, rows)
   }
 
-  /** A filter that is `undefined` by mistake must not change all rows of the key. */
+  /** The rows that an update or a removal changes. A filter that is `undefined` is refused, so that a mistake does not change all rows of the key. */
   #toChange(key: ByteText, filter: readonly [RowFilter?]): readonly Row[] {
     if (filter.length > 0 && filter[0] === undefined)
       throw new InvalidArgumentError('a filter', 'is undefined; to change all rows, pass none')

@@ -80,5 +80,5 @@ export class ProgramEntry implements Entry {
 
 const isInTable = (row: Row): boolean => row.cell !== undefined
 
-/** The copy of a committed row keeps its place in the state root of 2.x, but does not share its id. */
+/** Copies a row for a write. The copy of a committed row keeps its place in the state root of 2.x, but does not share its id. */
 const copyOf = (row: Row): Row => new RankedRow(row.rank, row.snapshot(), row.replacesKey)

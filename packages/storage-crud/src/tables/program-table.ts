@@ -37,12 +37,12 @@ export class ProgramTable implements EditableTable {
     this.#log = log
   }
 
-  /** The table inside, for reads. */
+  /** The wrapped table, for reads. */
   readable(): BlockTable {
     return this.#table
   }
 
-  /** The table inside. Throws `STATE_FINISHED` or `STATE_REVERTED_TABLE` if no later block would see a write. */
+  /** The wrapped table, for writes. Throws `STATE_FINISHED` or `STATE_REVERTED_TABLE` if no later block would see a write. */
   writable(): BlockTable {
     this.#log.assertUnfinished()
     if (this.#table.isClosed) throw new RevertedTableError(this.name)
@@ -92,7 +92,10 @@ export class ProgramTable implements EditableTable {
     return table.remove(key, this.#options(key, write))
   }
 
-  /** A program could overlook the code that a contract gets, so it gets `STATE_NOT_AUTHORIZED`. */
+  /**
+   * Whether a writer has permission. A program without it gets `STATE_NOT_AUTHORIZED`, because it could overlook the result code that a
+   * contract gets.
+   */
   #admits(writer: Writer): boolean {
     if (this.#table.isAuthorized(writer)) return true
     if (this.#log.servesProgram) throw new NotAuthorizedError(this.name, writer)

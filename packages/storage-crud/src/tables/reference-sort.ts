@@ -7,9 +7,9 @@
 
 export type Compare<T> = (a: T, b: T) => number
 
-/** Ranges up to this length are not partitioned. */
+/** Maximum length of a range that is not partitioned. */
 const STRETCH_MAX = 16
-/** From this length on, C++ nodes sort in several threads, and the order of equal items is random. */
+/** The length from which C++ nodes sort in several threads, so that the order of equal items is random. */
 const PARALLEL_FROM = 500
 
 export function sortLikeReference<T>(given: readonly T[], compare: Compare<T>): T[] {
@@ -56,7 +56,7 @@ function swap<T>(items: T[], a: number, b: number): void {
   items[b] = item
 }
 
-/** The pivot is the median of the second, the middle and the last item. It is moved to the front. */
+/** Partitions a range around a pivot: the median of the second, the middle and the last item, which is moved to the front. */
 function partition<T>(sorting: Sorting<T>, from: number, to: number): number {
   const { items, compare } = sorting
   const middle = from + Math.floor((to - from) / 2)
@@ -88,7 +88,7 @@ function median<T>(
   return isLess(b, c) ? c : b
 }
 
-/** For a range that was partitioned too often. */
+/** Sorts a range that was partitioned too often. */
 function heapSort<T>({ items, compare }: Sorting<T>, from: number, to: number): void {
   /** Moves the larger children up from `top` to the bottom, then `item` up from there. */
   const sink = (top: number, size: number, item: T): void => {

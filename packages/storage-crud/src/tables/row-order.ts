@@ -3,10 +3,10 @@ import { sortLikeReference } from './reference-sort.ts'
 
 /** The properties that determine the order of rows. */
 export interface Sortable {
-  /** 0 for a new row. A row that was selected in this block and inserted again keeps its old id at first. */
+  /** The id of the row; 0 for a new row. A row that was selected in this block and inserted again keeps its old id at first. */
   readonly id: number
   readonly key: ByteText
-  /** In ascending order of their names. */
+  /** The fields in ascending order of their names. */
   readonly fields: readonly (readonly [name: string, value: ByteText])[]
 }
 

@@ -12,22 +12,22 @@ export const IMPLICIT_FIELDS: readonly string[] = ['_id_', '_num_', '_status_']
 export class Row implements Entry {
   readonly id: number
   readonly replacesKey: boolean
-  /** Removed rows are kept and hashed with their status. */
+  /** Whether the row is removed. Removed rows are kept and hashed with their status. */
   isRemoved = false
-  /** Inserted by a reverted transaction: neither hashed nor stored nor found. */
+  /** Whether a reverted transaction has inserted the row. Such a row is neither hashed nor stored nor found. */
   isDiscarded = false
   /** Key of a new or changed row in the block. */
   cell: ByteText | undefined
-  /** Changed directly since the table last checked, and not by a write to the table. */
+  /** Whether the row was changed directly, and not by a write to the table, since the table last checked. */
   isEdited = false
   /** Id of a new row at commit. Each insertion assigns one, and the last remains. */
   committedId = 0
-  /** Most entries of an update get one field, and all live as long as their block. A new row therefore starts without a map. */
+  /** The fields of the row. A new row starts without a map, because most entries of an update get one field, and all live as long as their block. */
   #fields: ReadonlyMap<string, ByteText> | undefined
   #onlyName: string | undefined
   #onlyValue: ByteText = ''
   #own: Map<string, ByteText> | undefined
-  /** Gas, work and limits each ask for it. */
+  /** The cached size of the names and values, for which gas, work and limits each ask. */
   #capacity: number | undefined
 
   constructor(init: {
@@ -46,7 +46,7 @@ export class Row implements Entry {
     return row
   }
 
-  /** New rows are sorted by this number first, for the state root and for their ids. */
+  /** The number by which new rows are sorted first, for the state root and for their ids. */
   get rank(): number {
     return this.id
   }
@@ -62,7 +62,7 @@ export class Row implements Entry {
     this.write(field, value)
   }
 
-  /** Operations of tables on a row. */
+  /** Sets a field as part of a write to the table. */
   write(field: string, value: ByteText): void {
     if (this.#fields === undefined && this.#onlyName === undefined) {
       this.#onlyName = field
@@ -88,7 +88,7 @@ export class Row implements Entry {
     return copyOf(this.#asMap())
   }
 
-  /** Takes fields that nothing else changes any more. */
+  /** Replaces all fields with those of a map, which nothing else may change any more. */
   restore(fields: ReadonlyMap<string, ByteText>): void {
     this.#fields = fields
     this.#capacity = undefined
@@ -113,8 +113,8 @@ export class Row implements Entry {
   }
 
   /**
-   * Text that an application wrote into `_id_`, `_num_` or `_status_` is stored next to the internal columns and stays
-   * readable. The fields now belong to the storage, so a later write to this row changes a copy.
+   * The row in its stored form. Text that an application wrote into `_id_`, `_num_` or `_status_` is stored next to the internal columns
+   * and stays readable. Afterwards the fields belong to the storage, so a later write to this row changes a copy.
    */
   store(id: number, blockNumber: number): StoredRow {
     const fields = this.#asMap()
@@ -150,7 +150,7 @@ export function capacityOf(fields: ReadonlyMap<string, ByteText>): number {
   return bytes
 }
 
-/** In ascending order of their names. */
+/** The fields of a row in ascending order of their names. */
 export function sortedFields(
   fields: ReadonlyMap<string, ByteText>,
 ): readonly (readonly [name: string, value: ByteText])[] {
@@ -165,7 +165,7 @@ export function sortedNames(given: Iterable<string>): readonly string[] {
   return names[0]! < names[1]! ? names : [names[1]!, names[0]!]
 }
 
-/** `new Map(fields)` would allocate a pair and an iterator result for each field. */
+/** Copies fields with a loop, because `new Map(fields)` would allocate a pair and an iterator result for each field. */
 function copyOf(fields: ReadonlyMap<string, ByteText>): Map<string, ByteText> {
   const copy = new Map<string, ByteText>()
   for (const name of fields.keys()) copy.set(name, fields.get(name) ?? '')

@@ -1,9 +1,9 @@
 import { StaleSavepointError } from '../errors.ts'
 
-/** Contracts use the positions in the change log as savepoints, and these stay far below. */
+/** The first savepoint of programs. Contracts use positions in the change log as savepoints, and these stay far below. */
 const FIRST = 2 ** 40
 
-/** Shared by all blocks, so that none accepts the savepoint of another. */
+/** The next savepoint to give out. All blocks share the counter, so that none accepts the savepoint of another. */
 let next = FIRST
 
 /** Whether a savepoint was given to a program. */
@@ -11,7 +11,7 @@ export const isOfProgram = (savepoint: number): boolean => savepoint >= FIRST
 
 /** The valid savepoints of a program. No number is given twice, so a discarded one never becomes valid again. */
 export class Savepoints {
-  /** By ascending position in the change log. */
+  /** The valid savepoints, by ascending position in the change log. */
   readonly #valid: { readonly savepoint: number; readonly position: number }[] = []
 
   at(position: number): number {
@@ -21,7 +21,7 @@ export class Savepoints {
     return next++
   }
 
-  /** Throws `STATE_STALE_SAVEPOINT` for a number that is not valid here. */
+  /** The position of a savepoint in the change log. Throws `STATE_STALE_SAVEPOINT` for a number that is not valid here. */
   positionOf(savepoint: number): number {
     const found = this.#valid.findLast((one) => one.savepoint === savepoint)
     if (found === undefined) throw new StaleSavepointError()

@@ -79,7 +79,7 @@ export function hashedRowsOf(tables: Iterable<BlockTable>, rules: VersionRules):
   }))
 }
 
-/** For every row: names and values without separators, then the status byte. */
+/** The hashed text of rows: for every row its names and values without separators, then the status byte. */
 function textOf(rows: readonly Row[]): ByteText {
   const parts: ByteText[] = []
   for (const row of rows) {
@@ -172,7 +172,7 @@ export function hashTables(
   })
 }
 
-/** Zero when there are none. */
+/** The state root of the hashed tables; zero when there are none. */
 export function rootOf(tables: readonly HashedTable[], hash: Hash): Uint8Array {
   if (tables.length === 0) return ROOT_OF_NOTHING
   const all = new Uint8Array(32 * tables.length)

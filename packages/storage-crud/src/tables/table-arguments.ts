@@ -22,7 +22,10 @@ export function asCondition(condition: Condition | undefined): TableCondition | 
   throw new InvalidArgumentError('a condition', 'must come from newCondition')
 }
 
-/** Any other form would be read as a write to all rows of the key, without a check of permissions. */
+/**
+ * Throws unless the options of a write have the right form. Any other form would be read as a write to all rows of the key, without a check
+ * of permissions.
+ */
 export function assertWriteOptions(write: WriteOptions, surplus: unknown): void {
   if (isWriteOptions(write) && surplus === undefined) return
   throw new InvalidArgumentError(
@@ -39,7 +42,7 @@ function isWriteOptions(write: unknown): boolean {
   return true
 }
 
-/** A writer inside the definition would be ignored, and the table created without a check of permissions. */
+/** Throws for a writer inside the definition of a table. It would be ignored, and the table created without a check of permissions. */
 export function assertNoWriterIn(definition: NewTable): void {
   if (!('writer' in definition || 'origin' in definition)) return
   throw new InvalidArgumentError('the writer of create', 'must be the second argument')

@@ -11,11 +11,11 @@ const packer = new CellPacker()
 export class TableCells {
   readonly shape: TableShape
   readonly #byKey = new Map<ByteText, Cell>()
-  /** Also those that are no longer plain. */
+  /** The cells that were changed while plain, also those that are no longer plain. */
   readonly #changed: Cell[] = []
   /** Changes from other threads. They stay bytes, unless the block uses the table again. */
   #adopted: readonly PackedCells[] | undefined
-  /** The state hash and the commit need the same bytes. */
+  /** The changed cells in packed form, cached because the state hash and the commit need the same bytes. */
   #packed: { readonly rollbacks: number; readonly cells: readonly PackedCells[] } | undefined
   readonly #log: ChangeLog
   readonly #onChangedRow: (key: ByteText, row: Row) => void
@@ -26,7 +26,7 @@ export class TableCells {
     this.#onChangedRow = onChangedRow
   }
 
-  /** Does not read the storage. */
+  /** The cell of a key, created if necessary. Does not read the storage. */
   of(key: ByteText): Cell {
     if (this.#adopted !== undefined) this.#unpack()
     let cell = this.#byKey.get(key)
@@ -37,7 +37,7 @@ export class TableCells {
     return cell
   }
 
-  /** Includes every cell that a transaction has used on these tables. */
+  /** The cells by key, including every cell that a transaction has used on these tables. */
   get known(): ReadonlyMap<ByteText, Cell> {
     return this.#byKey
   }
@@ -50,7 +50,7 @@ export class TableCells {
     cell.value = value
   }
 
-  /** The value of a row whose update of a plain cell would write nothing else. */
+  /** The value that an update with this row writes to a plain cell; `undefined` if it would write anything else. */
   onlyValueIn(row: Row): ByteText | undefined {
     const { keyField, valueField } = this.shape
     const value = valueField === undefined ? undefined : row.get(valueField)
@@ -73,7 +73,7 @@ export class TableCells {
     return cell
   }
 
-  /** Afterwards, rows contain all changes. */
+  /** Turns all changed plain cells into rows, so that rows contain all changes. */
   allAsRows(): void {
     this.#unpack()
     for (const { key } of this.#changed) this.asRows(key)
@@ -84,7 +84,7 @@ export class TableCells {
     if (changes.length === 0) return
     this.#unpack()
     this.#adopted = changes
-    // They may replace earlier changes.
+    // The adopted changes may replace earlier ones.
     if (this.#changed.length > 0) this.#unpack()
   }
 
@@ -135,7 +135,7 @@ export class TableCells {
   }
 }
 
-/** `undefined` without any. */
+/** Joins packed cells into one list; `undefined` when there are none. */
 export function joinCells(parts: readonly PackedCells[]): PackedCells | undefined {
   if (parts.length < 2) return parts[0]
   for (const part of parts) packer.append(part)

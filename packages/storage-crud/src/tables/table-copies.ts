@@ -19,7 +19,7 @@ export class TableCopies implements Port {
   readonly #block: Pick<TrackedTables, 'apply'>
   readonly #tables: ReadonlyMap<string, BlockTable>
   readonly #log: ChangeLog
-  /** For footprints, the same in all copies. */
+  /** The seed of the hashes in footprints, the same in all copies. */
   #seed = 0
 
   constructor(
@@ -93,7 +93,10 @@ export class TableCopies implements Port {
   }
 }
 
-/** A contract can change a row without its table. To create the row of a sum is more than to add to it. */
+/**
+ * How a cell that has rows was used. It also counts as written if a contract has changed a row without its table, or if a sum has created
+ * its row, which is more than adding to it.
+ */
 function useOfRows(table: BlockTable, { key, use }: Cell): number {
   if ((use & Use.written) !== 0) return use
   const isWritten = use === Use.summed ? table.newRows.has(key) : table.wasEdited(key)

@@ -7,7 +7,7 @@ export class Touches {
   readonly opened: Set<string> = new Set()
   /** Tables with a permitted write. */
   readonly flagged: Set<string> = new Set()
-  /** `false` after an operation that cells cannot describe. */
+  /** Whether the recorded cells describe all accesses. `false` after an operation that cells cannot describe. */
   isExact = true
   /** By table and key: whether the cell was written. */
   readonly #cells = new Map<string, Map<ByteText, boolean>>()
