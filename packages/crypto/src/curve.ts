@@ -40,7 +40,7 @@ export function publicKeyOf(curve: Curve, secretKey: Uint8Array): Uint8Array {
   if (curve === 'secp256k1') assertEcdsaSecretKey(secretKey)
   else assertSm2SecretKey(secretKey)
   const Point = curve === 'secp256k1' ? secp256k1.Point : Sm2Point
-  // A copy of the generator has no table.
+  // The first keys use a copy of the generator, which has no table of multiples and builds none.
   const generator =
     keyCounts[curve]++ < KEYS_WITHOUT_TABLE ? Point.fromAffine(Point.BASE.toAffine()) : Point.BASE
   return generator.multiply(bytesToBigInt(secretKey)).toBytes(false).slice(1)

@@ -33,7 +33,7 @@ export interface EntryCipher {
 /** Encrypts blocks of 16 bytes, each by itself. */
 export type BlockEncryptor = (blocks: Uint8Array) => Uint8Array
 
-/** Block ciphers by their key: 32 bytes for AES-256, 16 for SM4. */
+/** Functions that make a block cipher from its key: 32 bytes for AES-256, 16 for SM4. */
 export interface BlockEngines {
   readonly aes256: (key: Uint8Array) => BlockEncryptor
   readonly sm4: (key: Uint8Array) => BlockEncryptor

@@ -11,7 +11,7 @@ import {
   type Signers,
 } from './signature-batch.ts'
 
-/** Writes keys and validity of a batch, without addresses. */
+/** A function that writes the public key and the validity of each signature of a batch, but no addresses. */
 export type KeysOf = (batch: SignatureBatch, signers: Signers) => void
 
 type Single<T> = (signature: Uint8Array, digest: Uint8Array, i: number) => T

@@ -134,7 +134,7 @@ export function ecdsaSignatureOf(
   made = bytesArgument(made, 'made')
   digest = bytesArgument(digest, 'digest')
   publicKey = bytesArgument(publicKey, 'publicKey')
-  // A signature of 64 bytes can also look like DER, although hardly ever.
+  // Both readings are tried, because a signature of 64 bytes can also look like DER, although hardly ever.
   for (const numbers of [made, signatureFromDer(made)]) {
     if (numbers?.length !== 64) continue
     const signature = withLowS(numbers)

@@ -82,7 +82,7 @@ const CK: Int32Array = /* @__PURE__ */ (() => {
   return Int32Array.from({ length: ROUNDS }, (_, i) => wordAt(bytes, 4 * i))
 })()
 
-/** Round keys, §7.3. A typed array of this size would cost more than the rounds of a block. */
+/** Expands a key into the round keys (§7.3), as a plain array. A typed array of this size would cost more than the rounds of a block. */
 function expandKey(key: Uint8Array): readonly number[] {
   const roundKeys: number[] = []
   let a = wordAt(key, 0) ^ FK[0]

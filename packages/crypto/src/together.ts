@@ -30,7 +30,7 @@ export function verifyTogether(
     return verifyOneByOne(batch, ECDSA_SIGNATURE_BYTES, verify)
   batch = signedBatchArgument(batch, ECDSA_SIGNATURE_BYTES)
   const valid = new Uint8Array(count)
-  // Equal parts, because a small last part would cost more per signature.
+  // The batch is split into equal parts, because a small last part would cost more per signature.
   const size = Math.ceil(count / Math.ceil(count / engine.together))
   for (let from = 0; from < count; from += size) {
     const part = partOf(batch, from, Math.min(from + size, count))

@@ -171,7 +171,7 @@ export function vrfProve(secret: string, alpha: string, options: VrfProveOptions
   const publicKey = vrfPublicKey(secret)
   const h = hashToPoint(statement(form, publicKey, alpha))
   const gamma = toHex(h.multiply(x).toBytes())
-  // Twice the length of the order: no bias. Zero would give the key away, and never comes.
+  // The nonce is reduced from twice the length of the order, so it has no bias. Zero would give the key away, and never comes.
   const k = fromLittleEndian(bytesArgument(random.bytes(64), 'the result of random', 64)) % n || 1n
   const u = ristretto255.Point.BASE.multiply(k)
   const c = challenge({ form, publicKey, alpha, gamma }, u, h.multiply(k))

@@ -92,7 +92,7 @@ class ContainedConnection implements Connection {
   }
 
   write(bytes: Uint8Array): void {
-    // After a lost write, the peer would read the rest of the stream at a wrong position.
+    // Nothing is written after a failure: after a lost write, the peer would read the rest of the stream at a wrong position.
     if (this.#hasFailed) return
     try {
       catchRejection(this.#inner.write(bytes), this.#fail)

@@ -14,7 +14,7 @@ export class DownloadFailures {
 
   note({ headers: { 'download-id': id } }: IncomingMessage, error: unknown): void {
     const message = messageOf(error)
-    // A reason that ends with a code names a more exact one.
+    // The error's code is not appended to a message that already ends with a code, which is more exact.
     const code = isBcosError(error) && !/\([A-Z_]+\)$/.test(message) ? ` (${error.code})` : ''
     if (typeof id === 'string') this.#reasons.set(id, `${message}${code}`)
   }

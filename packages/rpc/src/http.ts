@@ -169,7 +169,7 @@ export class HttpServer implements Startable {
       },
       (request, response) => this.#onRequest(request, response),
     )
-    // TLS comes between a connection and the parser of Node.js.
+    // The HTTP parser of Node.js is called by hand, so that TLS can come between a connection and the parser.
     const emitter: EventEmitter = this.#server
     const [parse] = emitter.listeners('connection')
     this.#parse = (stream) => void parse?.call(this.#server, stream)
@@ -267,7 +267,7 @@ export class HttpServer implements Startable {
   }
 
   #onRequest(request: IncomingMessage, response: ServerResponse): void {
-    // C++ nodes send no such header. In HTTP/1.1 connections stay open by default.
+    // C++ nodes send no `Connection` header. In HTTP/1.1 connections stay open by default.
     response.removeHeader('Connection')
     const { origin } = request.headers
     if (!this.#origins.isAllowed(origin)) {

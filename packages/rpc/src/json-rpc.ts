@@ -260,7 +260,7 @@ export class JsonRpc {
   #ask(routes: readonly Route[], run: Run<Route>, terms: AnswerTerms): Promise<readonly string[]> {
     const [first] = routes
     const group = first?.target === 'group' ? this.#groupOf(first.groupId) : undefined
-    // This thread knows the height too, and answers while that of the group waits for a token or a database server.
+    // This thread knows the height too, and answers `getBlockNumber` while the group's thread waits for an HSM or a database server.
     const isHeight =
       group?.entrance !== undefined && routes.every(({ method }) => method === 'getBlockNumber')
     if (group === undefined || isHeight) return this.#runner.answerAll(routes, run, terms)
@@ -273,7 +273,7 @@ export class JsonRpc {
     try {
       return groupId === undefined ? undefined : this.#services.node.group(groupId)
     } catch {
-      // The method meets the same failure, and answers with it.
+      // The failure is ignored here: the method meets it too, and answers with it.
       return undefined
     }
   }

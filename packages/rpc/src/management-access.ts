@@ -46,7 +46,7 @@ export function managementRefusal(
   access: ManagementAccess | undefined,
 ): string | undefined {
   if (access === undefined || isSame(tokenOf(request), access.token)) return undefined
-  // Other users cannot read the file and do not need its path.
+  // Only a client on this machine is told the path of the token file. Other users cannot read the file and do not need its path.
   return `: send what is in ${isHere(request) ? access.file : 'management.token, in its folder,'} as "Authorization: Bearer …"`
 }
 

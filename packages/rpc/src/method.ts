@@ -19,7 +19,7 @@ import type {
 import { RpcError } from './errors.ts'
 import type { Turns } from './turns.ts'
 
-/** Shared parts of the methods. */
+/** The parts of the node that all JSON-RPC methods share. */
 export interface RpcServices {
   readonly node: NodeService
   readonly suite: CryptoSuite

@@ -32,7 +32,7 @@ export function sequence(...content: readonly Uint8Array[]): Bytes {
   return element(TAG.sequence, ...content)
 }
 
-/** SET OF, sorted as DER requires (X.690 §11.6). */
+/** Encodes a SET OF, sorted as DER requires (X.690 §11.6). */
 export function setOf(...content: readonly Uint8Array[]): Bytes {
   return element(TAG.set, ...content.toSorted(compareBytes))
 }

@@ -48,7 +48,7 @@ export function opensslSm2Multiplier(): Sm2Multiplier | undefined {
         const info = createPublicKey(secret).export({ format: 'der', type: 'spki' })
         return new Uint8Array(info.subarray(-POINT_BYTES))
       } catch {
-        // Not a point of the curve.
+        // OpenSSL refuses a point that is not on the curve.
         return undefined
       }
     },

@@ -35,7 +35,7 @@ function preparePublic(publicKey: Uint8Array): Prepared | undefined {
   try {
     return { key: publicKeyObject(concatBytes(SPKI_HEAD, publicKey)), z: sm2Z(publicKey) }
   } catch {
-    // Not a point of the curve.
+    // OpenSSL refuses a key that is not a point of the curve.
     return undefined
   }
 }

@@ -151,7 +151,7 @@ function readCompressed(bls: Bls, input: Uint8Array, at: number): Pair['g1'] | u
   const bytes = input.subarray(at, at + COMPRESSED_BYTES)
   try {
     const point = bls.G1.Point.fromBytes(bytes)
-    // Each point has one encoding.
+    // Only the one canonical encoding of a point is accepted.
     return equalBytes(point.toBytes(true), bytes) ? point : undefined
   } catch {
     return undefined

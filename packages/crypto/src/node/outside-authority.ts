@@ -38,7 +38,7 @@ export const allVerifiers: readonly CertificateVerifier[] = [
         const key = publicKeyObject(issuerInfo)
         return key.asymmetricKeyType === type && verify(hash, tbs, key, signature)
       } catch {
-        // A key that OpenSSL refuses.
+        // OpenSSL has refused the key.
         return false
       }
     },

@@ -76,7 +76,7 @@ export const rsaVerifier: CertificateVerifier = {
     try {
       return createVerify('sha256').update(tbs).verify(publicKeyObject(issuerInfo), signature)
     } catch {
-      // A key that OpenSSL refuses, such as one with an even modulus.
+      // OpenSSL has refused the key, such as one with an even modulus.
       return false
     }
   },

@@ -7,8 +7,8 @@ import type { X64Ecdsa } from './x64-ecdsa.ts'
 const COUNT = 11
 
 /**
- * Compares batches with single recovery, which uses no vectors and has its own test. Each lane gets another digest,
- * another s and so another key, so that mixed-up lanes show.
+ * Whether the wide engine gives the same keys for batches as single recovery, which uses no vectors and has its own test. Each lane gets
+ * another digest, another s and so another key, so that mixed-up lanes show.
  */
 export function areLanesRight(engine: X64Ecdsa): boolean {
   const digests = Array.from({ length: COUNT }, (_, i) => KNOWN.digest.with(0, i))
@@ -22,7 +22,7 @@ export function areLanesRight(engine: X64Ecdsa): boolean {
   }
   engine.recoverMany(batch, batch)
   if (batch.valid.includes(0) || !equalBytes(batch.publicKeys, concatBytes(...keys))) return false
-  // Only the first claim is wrong.
+  // Changes the first digest, so that only the first signature is invalid.
   batch.digests.fill(0xff, 0, 1)
   return (
     engine.verifyTogether(batch, batch.valid) &&

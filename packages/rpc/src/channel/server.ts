@@ -349,7 +349,7 @@ export class ChannelServer implements Startable {
       return
     }
     session.version = outcome.version
-    // Only TLS has certificates. A WebSocket keeps one frame in each message.
+    // Only clients over TLS, which have certificates, get joined frames. A WebSocket keeps one frame in each message.
     session.readsJoined = session.sdkKey !== undefined && READING_JOINED.has(outcome.client)
     this.#log.debug('Handshake', { endpoint: session.remote, version: outcome.version })
     const nodeVersion = this.#parts.node.version.supported
@@ -381,7 +381,7 @@ export class ChannelServer implements Startable {
     if (list === undefined) return
     const values: readonly JsonValue[] = Array.isArray(list) ? list : []
     const topics = values.map((one) => (typeof one === 'string' ? one : compactJson(one).trim()))
-    // A slice of a text would keep the whole frame in memory.
+    // The topics are copied, because a slice of a text would keep the whole frame in memory.
     const kept = structuredClone(topics.filter(isTopic).slice(0, TOPICS_MAX))
     client.releaseTopics?.()
     // A client whose filters are refused reads the blocks instead, so it must still hear of them.

@@ -66,7 +66,7 @@ function ethereumError(error: unknown): JsonObject {
   const message = messageOf(error)
   if (!(error instanceof RpcError)) return { code: isBcosError(error) ? -32_000 : -32_603, message }
   const data = 'data' in error && typeof error.data === 'string' ? error.data : undefined
-  // Libraries retry after -32005.
+  // An exceeded rate gets the code -32005, after which Ethereum's libraries retry.
   return { code: error.code === 'RPC_OVER_LIMIT' ? -32_005 : error.number, message, data }
 }
 

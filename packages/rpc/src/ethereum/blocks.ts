@@ -90,7 +90,7 @@ async function viewOfWhole(
 
 const block: BlockReader = (context, number, full) => {
   if (!readFlag(full, 'second parameter')) {
-    // The bloom of a national block needs all of that block anyway.
+    // A block of a national chain is read whole, because its bloom needs all of it anyway.
     const listing =
       context.suite.name === 'standard'
         ? openListing(context, number)

@@ -51,7 +51,7 @@ function config({ group: { chain } }: Context): JsonValue {
   )
   const current = {
     activationTime: Number(time),
-    // Blocks have no blobs. The fraction is a divisor, so it is not 0.
+    // Blocks have no blobs. `baseFeeUpdateFraction` is a divisor, so it is not 0.
     blobSchedule: { baseFeeUpdateFraction: 1, max: 0, target: 0 },
     chainId: quantity(chainIdOf(chain)),
     forkId: to0x(bigIntToBytes(BigInt(crc32(concatBytes(chain.genesisHash(), ...forks))), 4)),

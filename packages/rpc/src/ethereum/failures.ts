@@ -35,7 +35,7 @@ function reasonIn(output: Uint8Array): string | undefined {
 export function failureOf({ status, output }: Omit<SimulationResult, 'gas'>): RpcError {
   const reason = reasonIn(output)
   const text = TEXTS[status]
-  // The extension gives a reason also to a transaction that could not start.
+  // The extension `ethereum` gives a reason also to a transaction that could not start.
   if (text !== undefined) return refused(withGroupHint(reason ?? text))
   if (status === Status.revertInstruction || reason !== undefined) {
     return reverted(to0x(output), reason && withGroupHint(reason))

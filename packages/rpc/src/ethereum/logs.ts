@@ -47,7 +47,7 @@ type Choice = ReadonlySet<string>
 function readChoice(read: typeof readHash, value: JsonValue | undefined, name: string): Choice {
   const given: readonly JsonValue[] = Array.isArray(value) ? value : [value ?? null]
   if (given.length > CHOICES_MAX) throw overLimit(`${name} has more than ${CHOICES_MAX} values`)
-  // A slice of a text would keep the whole request in memory.
+  // The values are copied, because a slice of a text would keep the whole request in memory.
   return new Set(given.includes(null) ? [] : structuredClone(given.map((one) => read(one, name))))
 }
 

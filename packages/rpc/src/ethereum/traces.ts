@@ -47,7 +47,7 @@ function readStepTracer(options: JsonObject): TracerChoice {
     name: 'stepTracer',
     disableStack: flag('disableStack'),
     disableStorage: flag('disableStorage'),
-    // Older tools use the second forms.
+    // Older tools use the forms `disableMemory` and `disableReturnData`.
     enableMemory: flag('enableMemory') || options['disableMemory'] === false,
     enableReturnData: flag('enableReturnData') || options['disableReturnData'] === false,
     limit: Number(optional(readQuantity, options['limit'], 'limit') ?? 0),

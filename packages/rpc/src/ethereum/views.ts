@@ -163,7 +163,7 @@ function transactionView(
   price: bigint,
 ): Record<string, JsonValue | undefined> {
   const { ethereum, to } = transaction
-  // Libraries refuse half of the values of s that SM2 gives.
+  // An SM2 signature is shown as zeros, because libraries refuse half of the values of s that SM2 gives.
   const signature = suite.name === 'standard' ? transaction.signature : new Uint8Array(65)
   const yParity = signature[64] ?? 0
   const view: Record<string, JsonValue | undefined> = {

@@ -110,7 +110,7 @@ export class EventPush {
     const range = this.#rangeOf(request, chain.height())
     if (range === undefined) return EventCode.invalidRange
     if (this.#countOf(subscriber) >= FILTERS_MAX) return EventCode.invalidRequest
-    // A slice of a text would keep the whole request in memory.
+    // The values are copied, because a slice of a text would keep the whole request in memory.
     const { filterId, pattern } = structuredClone(request)
     const values = pattern.topics.reduce((sum, { size }) => sum + size, pattern.addresses.size)
     const release = this.#parts.registrations.add(subscriber.name, {

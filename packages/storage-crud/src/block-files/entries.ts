@@ -84,7 +84,7 @@ export const freedEntry = (file: number, length: number): ByteWrite =>
 /** The valid parts of all files with content, in ascending order. */
 export function filesOf(store: Pick<ByteReader, 'get'>): readonly Extent[] {
   const last = lastFile(store)
-  // A range would read an encrypted database completely.
+  // The entries are read one by one, because a range would read an encrypted database completely.
   const full = Array.from({ length: last.file - 1 }, (_, i) => store.get(keyOfFile(i + 1)))
   const files = full.filter((value) => value !== undefined).map(decodeExtent)
   return last.length > 0 ? [...files, last] : files

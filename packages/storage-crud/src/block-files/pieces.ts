@@ -71,7 +71,7 @@ function blockIn(value: Uint8Array): Layout['block'] {
     const { at, length } = blockInRow(value)
     return { at, length, marks: receiptMarksOf(value.subarray(at, at + length)) }
   } catch (error) {
-    // A program may store anything in this table.
+    // A value that is no block is not an error, because a program may store anything in the table of blocks.
     if (!(error instanceof RangeError) && !isBcosError(error)) throw error
     return { at: 0, length: 0, marks: { offsets: [], gas: [], logs: [] } }
   }

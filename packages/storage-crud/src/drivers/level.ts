@@ -225,7 +225,7 @@ class LevelTables extends ByteTables implements LevelStorage {
     try {
       this.#head.committed(batch.blockNumber)
     } catch (error) {
-      // The block itself is durable.
+      // A warning is enough, because the block itself is durable.
       this.#logger.warn('The file HEAD of the database cannot be written', {
         path: this.#path,
         reason: messageOf(error),

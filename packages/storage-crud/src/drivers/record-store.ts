@@ -49,7 +49,7 @@ export async function openRecordStore(path: string): Promise<Required<RecordStor
       return
     if (isWaiting) return
     isWaiting = true
-    // After a failure, LevelDB refuses the next write with the reason.
+    // A failed compaction is ignored here, because LevelDB then refuses the next write with the reason.
     compaction = compaction.then(compact).catch(() => {})
   }
   await store.start()

@@ -26,7 +26,7 @@ export async function encryptHistory(path: string, cipher: StoreCipher): Promise
   makeFolder(draft.path)
   for (const name of readdirSync(path).filter((one) => /^\d+\.undo$/.test(one))) {
     const file = Number.parseInt(name, 10)
-    // The node writes only encrypted records after its first one, and a file is replaced as a whole.
+    // An encrypted file is skipped: after its first encrypted record the node writes no plain one, and a file is replaced as a whole.
     if (await isEncrypted(path, file, cipher)) continue
     const intact: number[] = []
     async function* sealed(): AsyncGenerator<Uint8Array> {

@@ -88,7 +88,7 @@ export function withHistory(inner: TableStorage, init: HistoryInit): StorageWith
     takesDeltas: inner.takesDeltas ?? false,
     takesChanges: inner.takesChanges ?? false,
     start: async () => {
-      // The storage keeps other processes out.
+      // The storage starts before the history, because it keeps other processes out.
       await inner.start()
       writer.start()
     },
@@ -180,7 +180,7 @@ class HistoryWriter {
 
   async #commit(batch: WriteBatch): Promise<void> {
     const { blockNumber } = batch
-    // The storage refuses any other block.
+    // Only the next block gets a record, because the storage refuses any other block.
     const isNext = blockNumber - 1 === this.#inner.committedBlock()
     const end = isNext && this.#init.blocks > 0 ? this.#write(batch) : undefined
     // A complete history is synced, because a loss of power would cost it more than its last blocks.

@@ -33,7 +33,7 @@ export function prepareRocksFolder(path: string): void {
   } else if (!names.includes(MARKER)) {
     throw new UnknownDataError(path, `files that are not those of its RocksDB (${names[0]})`)
   } else if (isUnfinished(path, names)) {
-    // RocksDB then begins again. Its binding refuses a database without a file of options.
+    // Without these files, RocksDB creates the database again. Its binding refuses a database without a file of options.
     for (const name of names) if (name === 'CURRENT' || LOG.test(name)) rmSync(join(path, name))
   } else if (!names.includes('CURRENT') && names.some((name) => WITH_DATA.test(name))) {
     throw new DamagedDatabaseError(path, 'the file CURRENT is missing')

@@ -29,7 +29,7 @@ export function tableBytesOf(path: string): number {
         0,
       )
   } catch {
-    // Opening the database reports the cause.
+    // The error is ignored here, because opening the database reports the cause.
     return 0
   }
 }

@@ -249,7 +249,7 @@ export class RowPrefetcher implements TableStorage {
       const executed = execute()
       return pass.missing.length === 0 ? { executed, missing: [] } : pass
     } catch (error) {
-      // Without the missing rows, any error is possible.
+      // An error counts only if no row was missing, because missing rows can cause any error.
       if (pass.missing.length === 0) throw error
       return pass
     } finally {

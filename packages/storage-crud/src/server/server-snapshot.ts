@@ -26,7 +26,7 @@ export function serverSnapshot(client: DatabaseClient): StorageSnapshot {
     scan: () => scanWithout([]),
     scanWithout,
     rowsOf: (table, from) => rowsOfTable(client, { table, from, view: id }),
-    // A thread that has ended has no views.
+    // A failure to close is ignored, because a thread that has ended has no views.
     close: () => client.call('closeView', id).catch(() => {}),
   }
 }

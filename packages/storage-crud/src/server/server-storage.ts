@@ -262,7 +262,7 @@ class ServerTables implements ServerStorage {
     try {
       this.#parts.head?.committed(batch.blockNumber)
     } catch (error) {
-      // The block itself is durable.
+      // A warning is enough, because the block itself is durable.
       this.#parts.logger.warn('The height cannot be noted', { reason: messageOf(error) })
     }
   }

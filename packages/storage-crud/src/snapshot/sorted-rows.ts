@@ -7,7 +7,7 @@ import type { RowsOfKey } from '@bcos-ts/protocol/ports'
 import { type BackupCipher, decodeBackup, encodeBackup } from '../backup/backup-file.ts'
 import { placeOf } from '../drivers/place.ts'
 
-/** Room for sorting more rows than fit in memory. */
+/** The folder and the memory for sorting more rows than fit in memory. */
 export interface SortInit {
   /** Folder for intermediate files, which is removed at the end. */
   readonly folder: string

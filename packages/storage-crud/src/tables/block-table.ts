@@ -237,7 +237,7 @@ export class BlockTable implements EditableTable {
 
   #noteInsert(key: ByteText, row: Row): void {
     this.#noteWrite(key, 1)
-    // One row in two places: a change affects both.
+    // A row that is inserted again is in two places, and a change affects both.
     if (row.cell !== undefined || row.id !== 0) this.#noteSharedRow()
     row.cell = key
     row.isEdited = false
@@ -312,7 +312,7 @@ export class BlockTable implements EditableTable {
   apply(change: RowChange): void {
     this.writes += 1
     const cell = this.cells.asRows(change.key)
-    // An unread cell could become plain.
+    // The committed rows are read first, because an unread cell could become plain.
     if (change.id !== 0) this.#rowsBefore(cell)
     const row = change.id === 0 ? this.#newRow(change) : this.#dirtyRow(change)
     row.restore(change.fields)

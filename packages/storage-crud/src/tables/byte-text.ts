@@ -52,7 +52,7 @@ function assertRow({ id, blockNumber, fields }: StoredRow): void {
 export function assertWrites(writes: readonly KeyWrite[]): void {
   for (const write of writes) {
     assertPlace(write.table, write.key)
-    // With a delta, `rows` is expensive.
+    // For a write with a delta, only the delta is checked, because `rows` is expensive.
     write.delta?.changed.forEach(assertRow)
     ;(write.delta?.added ?? write.rows).forEach(assertRow)
   }

@@ -49,7 +49,7 @@ export class ChangeLog {
   isFinished = false
   /** See `StateTables.skipArgumentChecks`. */
   checksArguments = true
-  /** Whether the tables are exact. Contracts get the oddities of 2.x instead: see `StateTables.skipConditionChecks`. */
+  /** Whether the tables serve a program, and so behave exactly. Contracts get the oddities of 2.x instead: see `StateTables.skipConditionChecks`. */
   servesProgram = true
 
   assertUnfinished(): void {

@@ -38,7 +38,7 @@ export async function* listKeys(
     const matcher = new KeyMatcher(table.keyField, key)
     return rows.some(({ isRemoved, fields }) => !isRemoved && matcher.matchesFields(fields))
   }
-  // The lowest key is the last one.
+  // The inserted keys are sorted in descending order, so the lowest key is the last one.
   const inserted = [...table.newRows.keys()]
     .filter((key) => key >= range.from && isBelowEnd(key))
     .toSorted((a, b) => compareText(b, a))

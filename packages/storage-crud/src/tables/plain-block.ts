@@ -76,7 +76,7 @@ export function beginBlock(init: PlainBlockInit): PlainBlock {
     },
     hash: () => toHex(tables.changeHash()),
     commit() {
-      // A rejection would not fail the step, which cannot await it.
+      // This throws at once, because a rejection would not fail the step, which cannot await it.
       if (steps.length > 0)
         throw new InvalidArgumentError('a step', 'must not commit its block; commit after the step')
       return commit()
