@@ -9,7 +9,10 @@ import type { Connection, ConnectionHandler, PeerIdentity, Transport } from './t
 
 type OnFailure = ((error: Error) => void) | undefined
 
-/** Without `onFailure`, the exceptions of the host's own handlers are thrown. */
+/**
+ * Wraps a transport so that its failures end only one attempt or connection. Exceptions of the host's own handlers go to `onFailure`, and
+ * are thrown without it.
+ */
 export function containedTransport(transport: Transport, onFailure: OnFailure): Transport {
   const connect = async (remote: string, open: () => Promise<Connection>): Promise<Connection> => {
     try {
@@ -89,7 +92,7 @@ class ContainedConnection implements Connection {
   }
 
   write(bytes: Uint8Array): void {
-    // After a lost write, the peer would read the rest of the stream at a wrong position.
+    // Nothing is written after a failure: after a lost write, the peer would read the rest of the stream at a wrong position.
     if (this.#hasFailed) return
     try {
       catchRejection(this.#inner.write(bytes), this.#fail)
@@ -110,7 +113,7 @@ class ContainedConnection implements Connection {
     if (!this.#hasFailed) void this.#endSoon(`the transport has failed: ${messageOf(error)}`)
   }
 
-  /** The host hears of the end only after its present call, as with a socket. */
+  /** Ends a failed connection in a microtask, so that the host hears of the end only after its present call, as with a socket. */
   async #endSoon(reason: string): Promise<void> {
     this.#hasFailed = true
     await Promise.resolve()

@@ -23,7 +23,10 @@ export function queryOf(request: Request): URLSearchParams {
   return new URLSearchParams(request.url?.slice(pathOf(request).length))
 }
 
-/** `Authorization` may be taken by the login of a proxy, and wallets and WebSockets of browsers have only a URL. */
+/**
+ * The token of a request, from `X-Access-Token`, `Authorization` or the URL. `Authorization` may be taken by the login of a proxy, and
+ * wallets and WebSockets of browsers have only a URL.
+ */
 export function tokenOf(request: Request): string | undefined {
   const { authorization = '', 'x-access-token': own } = request.headers
   if (typeof own === 'string') return own
@@ -43,7 +46,7 @@ export function managementRefusal(
   access: ManagementAccess | undefined,
 ): string | undefined {
   if (access === undefined || isSame(tokenOf(request), access.token)) return undefined
-  // Other users cannot read the file and do not need its path.
+  // Only a client on this machine is told the path of the token file. Other users cannot read the file and do not need its path.
   return `: send what is in ${isHere(request) ? access.file : 'management.token, in its folder,'} as "Authorization: Bearer …"`
 }
 

@@ -20,7 +20,7 @@ const CHANNEL_KEY_BITS = 2048
 
 /** An RSA key for channel certificates. */
 export interface RsaKey {
-  /** PEM `PRIVATE KEY`, PKCS#8. */
+  /** The secret key as PEM `PRIVATE KEY`, PKCS#8. */
   readonly pem: string
   readonly signer: CertificateSigner
 }
@@ -76,7 +76,7 @@ export const rsaVerifier: CertificateVerifier = {
     try {
       return createVerify('sha256').update(tbs).verify(publicKeyObject(issuerInfo), signature)
     } catch {
-      // A key that OpenSSL refuses, such as one with an even modulus.
+      // OpenSSL has refused the key, such as one with an even modulus.
       return false
     }
   },

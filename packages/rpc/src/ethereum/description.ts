@@ -34,7 +34,10 @@ const PRECOMPILES = {
   P256VERIFY: 0x1_00,
 }
 
-/** The extension is the only fork. It starts with the chain, or after the block with the deciding vote. */
+/**
+ * The fork configuration for `eth_config`. The extension `ethereum` is the only fork. It starts with the chain, or after the block with the
+ * deciding vote.
+ */
 function config({ group: { chain } }: Context): JsonValue {
   const setting = chain.systemConfig(ETHEREUM_CHAIN_ID_KEY)
   if (setting === undefined)
@@ -48,7 +51,7 @@ function config({ group: { chain } }: Context): JsonValue {
   )
   const current = {
     activationTime: Number(time),
-    // Blocks have no blobs. The fraction is a divisor, so it is not 0.
+    // Blocks have no blobs. `baseFeeUpdateFraction` is a divisor, so it is not 0.
     blobSchedule: { baseFeeUpdateFraction: 1, max: 0, target: 0 },
     chainId: quantity(chainIdOf(chain)),
     forkId: to0x(bigIntToBytes(BigInt(crc32(concatBytes(chain.genesisHash(), ...forks))), 4)),

@@ -13,7 +13,10 @@ import { crc32 } from '../bytes/crc.ts'
 import { DamagedDatabaseError } from '../errors.ts'
 import { framed, HEAD_BYTES, HistoryFiles, pathOf } from './history-files.ts'
 
-/** A damaged record becomes a gap. Throws `STORAGE_DAMAGED` if a copy does not read back, and then the plain file stays. */
+/**
+ * Encrypts the files of a history. A damaged record becomes a gap. Throws `STORAGE_DAMAGED` if a copy does not read back, and then the
+ * plain file stays.
+ */
 export async function encryptHistory(path: string, cipher: StoreCipher): Promise<void> {
   if (!existsSync(path)) return
   const [place, draft] = [
@@ -23,7 +26,7 @@ export async function encryptHistory(path: string, cipher: StoreCipher): Promise
   makeFolder(draft.path)
   for (const name of readdirSync(path).filter((one) => /^\d+\.undo$/.test(one))) {
     const file = Number.parseInt(name, 10)
-    // The node writes only encrypted records after its first one, and a file is replaced as a whole.
+    // An encrypted file is skipped: after its first encrypted record the node writes no plain one, and a file is replaced as a whole.
     if (await isEncrypted(path, file, cipher)) continue
     const intact: number[] = []
     async function* sealed(): AsyncGenerator<Uint8Array> {

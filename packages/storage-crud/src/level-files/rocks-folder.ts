@@ -10,7 +10,7 @@ import { LOG } from './check-folder.ts'
 import { readingFiles } from './system-failure.ts'
 
 const MARKER = 'USES-ROCKSDB'
-/** What file systems and file managers add. */
+/** Matches the names that file systems and file managers add to a folder. */
 const IGNORED = /^(?:\..*|lost\+found)$/
 const WITH_DATA = /^(?:HEAD|\d+\.(?:log|sst|blob|blocks))$/
 const OPTIONS = /^OPTIONS-\d+$/
@@ -33,7 +33,7 @@ export function prepareRocksFolder(path: string): void {
   } else if (!names.includes(MARKER)) {
     throw new UnknownDataError(path, `files that are not those of its RocksDB (${names[0]})`)
   } else if (isUnfinished(path, names)) {
-    // RocksDB then begins again. Its binding refuses a database without a file of options.
+    // Without these files, RocksDB creates the database again. Its binding refuses a database without a file of options.
     for (const name of names) if (name === 'CURRENT' || LOG.test(name)) rmSync(join(path, name))
   } else if (!names.includes('CURRENT') && names.some((name) => WITH_DATA.test(name))) {
     throw new DamagedDatabaseError(path, 'the file CURRENT is missing')

@@ -7,7 +7,7 @@ import type { RowsOfKey } from '@bcos-ts/protocol/ports'
 import { type BackupCipher, decodeBackup, encodeBackup } from '../backup/backup-file.ts'
 import { placeOf } from '../drivers/place.ts'
 
-/** Room for sorting more rows than fit in memory. */
+/** The folder and the memory for sorting more rows than fit in memory. */
 export interface SortInit {
   /** Folder for intermediate files, which is removed at the end. */
   readonly folder: string
@@ -62,7 +62,7 @@ async function* inOrder(held: Placed[]): AsyncIterable<RowsOfKey> {
   for (const { one } of held) yield one
 }
 
-/** Approximate bytes in memory. */
+/** The approximate memory of the rows of a key, in bytes. */
 export function sizeOf({ rows, key }: RowsOfKey): number {
   let bytes = ROW_OVERHEAD_BYTES + key.length
   for (const { fields } of rows) {
