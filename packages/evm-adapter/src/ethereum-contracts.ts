@@ -58,13 +58,13 @@ function contracts(crypto: EthereumCrypto): readonly EthereumContract[] {
 export function ethereumContracts(crypto: EthereumCrypto): EthereumContracts {
   const all = contracts(crypto)
   const osaka = crypto.osaka && byAddress(osakaContracts(all, crypto, crypto.osaka))
-  const extension = osaka && { ofEthereum: () => osaka }
+  const withOsaka = osaka && { ofEthereum: () => osaka }
   return {
     ...byAddress(fromOne(all)),
-    ...extension,
+    ...withOsaka,
     ofChain: (suite, rules) => ({
       ...byAddress(fromOne(olderContracts(all, { crypto, suite, rules }))),
-      ...extension,
+      ...withOsaka,
     }),
   }
 }

@@ -38,7 +38,7 @@ export interface ChainContracts {
    */
   readonly laneEntry?: URL
   /** The custom contracts among `native`. */
-  readonly extensions?: readonly NativeContract[]
+  readonly custom?: readonly NativeContract[]
   /** The verifier of the hidden payments of `native`. Without it, each proof is verified alone when it is executed. */
   readonly proofs?: ProofVerifier
 }
@@ -67,23 +67,23 @@ export function contractsOfParts(
 /** The contracts of a 2.9 chain, and custom ones at 0x5001 to 0xffff. */
 export function chainContracts(
   suites: NodeSuites,
-  extensions: readonly NativeContract[] = [],
-  laneEntry: URL | undefined = extensions.length === 0 ? THREAD_ENTRY : undefined,
+  custom: readonly NativeContract[] = [],
+  laneEntry: URL | undefined = custom.length === 0 ? THREAD_ENTRY : undefined,
 ): ChainContracts {
-  return { ...threadContracts(suites, extensions), ...(laneEntry !== undefined && { laneEntry }) }
+  return { ...threadContracts(suites, custom), ...(laneEntry !== undefined && { laneEntry }) }
 }
 
 /** The contracts of one thread. A lane passes the `verdicts` of its group, so that it verifies no proof again. */
 export function threadContracts(
   suites: NodeSuites,
-  extensions: readonly NativeContract[],
+  custom: readonly NativeContract[],
   verdicts?: SharedArrayBuffer,
 ): ChainContracts {
   const hidden = createHiddenTransferVerifier(verdicts)
   return {
-    native: createNativeContracts({ builtIn: builtInOf(suites, hidden), extensions }),
+    native: createNativeContracts({ builtIn: builtInOf(suites, hidden), extensions: custom }),
     ethereum: ethereumContracts(ethereumCrypto(suites)),
-    extensions,
+    custom,
     proofs: { ...hidden, claimReader: (suite) => hiddenClaimReader(hidden, suite) },
   }
 }

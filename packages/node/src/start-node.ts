@@ -79,7 +79,7 @@ export interface StartedNode extends RunningNode {
   disconnect?(): Promise<void>
 }
 
-/** Extensions and replaced parts of a node that starts from its files. */
+/** Custom contracts, replaced parts and other options of a node that starts from its files. */
 export interface StartOptions extends ReplaceableParts {
   /** Path or URL of a module that exports `defineParts({ … })`. @default `parts.module` of `config.ini` */
   readonly parts?: string | URL | undefined

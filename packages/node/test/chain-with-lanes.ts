@@ -7,12 +7,12 @@ import { inlineLanes } from './inline-lanes.ts'
 import { memoryChain, type MemoryChain, suite } from './memory-chain.ts'
 
 /** A chain that gives every block of several calls to lanes. */
-export async function chainWithLanes(extensions: readonly NativeContract[] = []): Promise<{
+export async function chainWithLanes(custom: readonly NativeContract[] = []): Promise<{
   readonly chain: MemoryChain
   readonly jobs: () => number
 }> {
   const storage = createMemoryStorage()
-  const contracts = chainContracts(await createNodeSuites(), extensions)
+  const contracts = chainContracts(await createNodeSuites(), custom)
   const components = {
     ...contracts,
     suite,

@@ -167,24 +167,24 @@ describe('a chain', () => {
   const builtIn = builtInContracts(nativeCrypto())
   const invalid = expect.objectContaining({ code: 'PRECOMPILED_INVALID_DECLARATION' })
 
-  it('takes extensions at 0x5001 to 0xffff', () => {
+  it('takes custom contracts at 0x5001 to 0xffff', () => {
     for (const address of [0x5001, 0xffff]) {
-      const extensions = [{ ...greeter, address }]
-      expect(() => createNativeContracts({ builtIn, extensions })).not.toThrow()
+      const custom = [{ ...greeter, address }]
+      expect(() => createNativeContracts({ builtIn, extensions: custom })).not.toThrow()
     }
   })
 
   it.each([0x5000, 0x10000, 0x1000, 0, -1, 20_737.5, Number.NaN])(
-    'refuses an extension at %d',
+    'refuses a custom contract at %d',
     (address) => {
-      const extensions = [{ ...greeter, address }]
-      expect(() => createNativeContracts({ builtIn, extensions })).toThrow(invalid)
+      const custom = [{ ...greeter, address }]
+      expect(() => createNativeContracts({ builtIn, extensions: custom })).toThrow(invalid)
     },
   )
 
   it('refuses two contracts at one address', () => {
-    const extensions = [{ ...greeter, address: 0x5002 }]
-    expect(() => createNativeContracts({ builtIn, extensions })).toThrow(invalid)
+    const custom = [{ ...greeter, address: 0x5002 }]
+    expect(() => createNativeContracts({ builtIn, extensions: custom })).toThrow(invalid)
   })
 
   it('refuses a contract that has one selector twice, before its first block', async () => {

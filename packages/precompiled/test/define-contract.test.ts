@@ -78,7 +78,7 @@ describe.each([standardSuite, guomiSuite])(
 )
 
 describe('call data', async () => {
-  const world = await new World({ extensions: [allTypes] }).start()
+  const world = await new World({ custom: [allTypes] }).start()
   const send = (signature: string, data: Uint8Array) =>
     world.open().call({
       to: nativeAddress(allTypes.address),
@@ -251,7 +251,7 @@ describe('a defined contract', () => {
   })
 
   it('keeps rows that follow a reverted first write in the same block', async () => {
-    const world = await new World({ extensions: [probe] }).start()
+    const world = await new World({ custom: [probe] }).start()
     const call = (signature: string, ...values: number[]) => ({
       to: nativeAddress(probe.address),
       origin: ALICE.slice(2),
@@ -278,7 +278,7 @@ describe('a defined contract', () => {
         'touch(string[] names)': { criticalFields: (names) => [names[0]!.trim(), 1n], run() {} },
       },
     })
-    const { session } = (await new World({ extensions: [keyed] }).start()).open()
+    const { session } = (await new World({ custom: [keyed] }).start()).open()
     const fieldsOf = (data: Uint8Array) =>
       session.criticalFields(
         nativeAddress(0x5103),

@@ -114,7 +114,7 @@ const bench: NativeContract = {
 const BENCH = nativeAddress(bench.address)
 
 async function benchCalls(): Promise<Calls> {
-  const world = await new World({ extensions: [bench] }).start()
+  const world = await new World({ custom: [bench] }).start()
   return new Calls(world.open(), world.suite)
 }
 
@@ -176,7 +176,7 @@ describe('a call', () => {
   })
 
   it('knows who calls, and in which block', async () => {
-    const world = await new World({ extensions: [bench] }).start()
+    const world = await new World({ custom: [bench] }).start()
     const block = world.open(fromHex('ab'.repeat(32)))
     const answer = new Calls(block, world.suite).contract(bench, 'frame()', [], {
       sender: 'cc'.repeat(20),
@@ -256,7 +256,7 @@ describe('an object', () => {
   })
 
   it('lives for one block', async () => {
-    const world = await new World({ extensions: [bench] }).start()
+    const world = await new World({ custom: [bench] }).start()
     const address = nativeAddress(0x10001)
     const first = new Calls(world.open(), world.suite)
     expect(first.block.session.isNative(address)).toBe(false)

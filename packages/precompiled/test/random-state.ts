@@ -33,7 +33,7 @@ const write = fc.record({
 
 /** Two contracts with the same names keep their own values, whatever their callers revert. */
 export async function expectRightState(init: WorldInit, seed: number): Promise<void> {
-  const world = await new World({ ...init, extensions: ADDRESSES.map(contractAt) }).start()
+  const world = await new World({ ...init, custom: ADDRESSES.map(contractAt) }).start()
   const model = new Map<string, string>()
   const call = (block: BlockWorld, address: number, name: string, ...texts: string[]) => {
     const types = texts.map(() => 'string')

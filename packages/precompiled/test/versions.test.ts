@@ -147,8 +147,8 @@ describe('the fingerprint of a version', () => {
 describe('the versions at an address', () => {
   const version = (since: number, state: Readonly<Record<string, string>>) =>
     defineContract({ name: 'Lots', address: 0x5100, since, state, functions: {} })
-  const assemble = (...extensions: NativeContract[]) =>
-    createNativeContracts({ builtIn: [], extensions })
+  const assemble = (...custom: NativeContract[]) =>
+    createNativeContracts({ builtIn: [], extensions: custom })
   const LOT = 'mapping(uint id => (uint64 gross, uint64 net))'
 
   it('may add, drop and respell variables', () => {

@@ -32,7 +32,7 @@ export interface WorldInit {
   readonly suite?: 'standard' | 'guomi'
   readonly isFreeStorage?: boolean
   readonly rules?: VersionRules
-  readonly extensions?: readonly NativeContract[]
+  readonly custom?: readonly NativeContract[]
   /** Contracts in addition to those of 2.x, at addresses of their own. */
   readonly builtIn?: readonly NativeContract[]
   /** Claims that the VRF finds good. */
@@ -108,7 +108,7 @@ export class World {
         ...builtInContracts(nativeCrypto(init.vrf), createPrivacyVerifier()),
         ...(init.builtIn ?? []),
       ],
-      extensions: init.extensions ?? [],
+      extensions: init.custom ?? [],
     })
   }
 

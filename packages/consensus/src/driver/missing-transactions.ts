@@ -7,9 +7,9 @@ import { decodeTransactionsAnswer, encodeTransactionsRequest } from '../pbft/cod
 import { PbftPacketType, type Proposal } from '../pbft/messages.ts'
 import type { CompleteProposal } from '../pbft/proposal.ts'
 import type { PbftEvent, PbftState } from '../pbft/state.ts'
-import type { Spreading } from './extension.ts'
 import { type HashedLock, withProposal } from './lock-proofs.ts'
 import { countWellSigned, lookInPool } from './transactions.ts'
+import type { Spreading } from './variant.ts'
 
 /** A sealer that sends nothing for this time after a request will not answer it. */
 const ANSWER_MS = 3000

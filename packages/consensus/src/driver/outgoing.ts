@@ -8,8 +8,8 @@ import { P2pModule, protocolIdOf } from '@bcos-ts/protocol/ports'
 import type { Committee } from '../committee.ts'
 import { encodeEnvelope } from '../pbft/codec.ts'
 import { type Envelope, PbftPacketType } from '../pbft/messages.ts'
-import type { Passage, Spreading } from './extension.ts'
 import type { PbftHost, PbftOptions } from './host.ts'
+import type { Passage, Spreading } from './variant.ts'
 
 /** Number of forwarded messages to remember, for all targets together. */
 const REMEMBERED_MAX = 16_384

@@ -20,7 +20,6 @@ import { deadlineMs, viewDeadlineMs } from '../pbft/timing.ts'
 import { createSyncedBlocks, type SyncedBlocks } from '../synced-blocks/synced-blocks.ts'
 import { AnswerBudget } from './answer-budget.ts'
 import { headEvent, stateAtRest, viewChain } from './chain-view.ts'
-import type { PbftExtension, Spreading } from './extension.ts'
 import { PBFT_DEFAULTS, type PbftHost, type PbftOptions } from './host.ts'
 import { Inbox, type Incoming } from './inbox.ts'
 import { readPacket } from './incoming.ts'
@@ -33,6 +32,7 @@ import type { BuiltInEngine, Standing } from './standing.ts'
 import { noteActivity, statusOf } from './status.ts'
 import { SyncView } from './sync-view.ts'
 import { answerRequest } from './transactions.ts'
+import type { PbftVariant, Spreading } from './variant.ts'
 import { newestRecord } from './vote-record.ts'
 import { WorkLoop } from './work-loop.ts'
 
@@ -45,8 +45,8 @@ export interface PbftDriverInit {
   readonly options?: Partial<PbftOptions>
   /** Replaces the protocol by another of the same shape. For tests that insert faults. */
   readonly step?: typeof pbftStep
-  /** Protocol parts beyond PBFT. */
-  readonly extension?: PbftExtension
+  /** The parts that a variant of PBFT, such as rPBFT, adds to the protocol. */
+  readonly variant?: PbftVariant
 }
 
 /**
@@ -59,7 +59,7 @@ export class PbftDriver implements BuiltInEngine {
   readonly #options: PbftOptions
   readonly #step: typeof pbftStep
   readonly #outgoing: Spreading
-  readonly #extension: PbftExtension | undefined
+  readonly #variant: PbftVariant | undefined
   readonly #logger: Logger
   readonly #reportCppSealers: (state: PbftState) => void
   readonly #inbox = new Inbox()
@@ -90,7 +90,7 @@ export class PbftDriver implements BuiltInEngine {
     this.#attendance = new Attendance(this.#clock)
     this.#answers = new AnswerBudget(this.#clock)
     const plain = new Outgoing(init.host, this.#options)
-    this.#extension = init.extension
+    this.#variant = init.variant
     this.#loop = new WorkLoop({
       clock: this.#clock,
       timers: init.host.timers,
@@ -102,8 +102,8 @@ export class PbftDriver implements BuiltInEngine {
       },
       onFailure: (error) => this.#fail(error),
     })
-    this.type = init.extension?.type ?? 'pbft'
-    this.#outgoing = init.extension?.spreading(plain, (id) => this.isBcosTsPeer(id)) ?? plain
+    this.type = init.variant?.type ?? 'pbft'
+    this.#outgoing = init.variant?.spreading(plain, (id) => this.isBcosTsPeer(id)) ?? plain
     this.#logger = init.host.logger.child('CONSENSUS', 'PBFT')
     this.#reportCppSealers = cppSealerReporter(this.#logger)
   }
@@ -143,7 +143,7 @@ export class PbftDriver implements BuiltInEngine {
       host,
       options: this.#options,
       outgoing: this.#outgoing,
-      rotation: this.#extension?.rotation,
+      rotation: this.#variant?.rotation,
       logger: this.#logger,
       clock: this.#clock,
       attendance: this.#attendance,

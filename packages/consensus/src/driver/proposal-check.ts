@@ -10,8 +10,8 @@ import type { PbftState } from '../pbft/state.ts'
 import type { Refusal } from '../sealer/work-limit.ts'
 import { txCountLimitOf } from './chain-view.ts'
 import type { Executions } from './executions.ts'
-import type { CommitteeRotation } from './extension.ts'
 import type { PbftHost } from './host.ts'
+import type { CommitteeRotation } from './variant.ts'
 
 /** How far the time of a block may be ahead of the group's time. */
 const AHEAD_MAX_MS = 15_000

@@ -22,9 +22,9 @@ import { decideSealing, EMPTY_BLOCK_INTERVAL_MS } from '../sealer/policy.ts'
 import { proposalBlock } from '../sealer/proposal-block.ts'
 import { transactionsAfter } from './early-block.ts'
 import type { Executions } from './executions.ts'
-import type { CommitteeRotation } from './extension.ts'
 import type { PbftHost, PbftOptions } from './host.ts'
 import { shortHash } from './report.ts'
+import type { CommitteeRotation } from './variant.ts'
 
 type SealingNeeds = Pick<PbftHost, 'chain' | 'pool' | 'blockClock' | 'clock' | 'rules'> & {
   readonly suite: CryptoSuite

@@ -60,7 +60,7 @@ export function originOf(backup: Uint8Array, context: Context): Origin {
     )
   const first = { number: 1, timestamp: 1n, parentHash: context.logId, stateRoot: hash }
   const counters = { position: items.number(3), snapshotFormat: items.number(4), entries: 1 }
-  const format = items.number(1) === FORMAT ? LogFormat.lastingKeys : LogFormat.extended
+  const format = items.number(1) === FORMAT ? LogFormat.lastingKeys : LogFormat.metadata
   return {
     header: { ...context.firstHeader, ...first, extraData: [] },
     state: { ...firstState(context), ...counters, format },

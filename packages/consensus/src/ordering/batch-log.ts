@@ -30,7 +30,7 @@ export interface ProvenBatch extends DecodedBlock {
 }
 
 /** The values of one transaction. The id is that of its bundle, or the hash of a plain value. */
-export interface Submission extends Partial<Pick<Bundle, 'author' | 'extension'>> {
+export interface Submission extends Partial<Pick<Bundle, 'author' | 'metadata'>> {
   readonly id: HashText
   readonly values: readonly Uint8Array[]
 }

@@ -47,8 +47,8 @@ export interface RoundReport {
   readonly lengthMs: number
 }
 
-/** What an *extended* bundle has. The first one takes its log to format 2 or 3. */
-export interface Extension {
+/** The optional last part of a bundle: times, snapshot format and idempotency keys. The first bundle with it takes its log to format 2 or 3. */
+export interface Metadata {
   /** The clock of the author, and how long it wants the results of its calls to be kept. */
   readonly clockMs: number
   readonly keepMs: number
@@ -60,7 +60,7 @@ export interface Extension {
   readonly report: RoundReport | undefined
 }
 
-export type Times = Pick<Extension, 'clockMs' | 'keepMs' | 'report'>
+export type Times = Pick<Metadata, 'clockMs' | 'keepMs' | 'report'>
 
 export interface BundleContent {
   readonly author: NodeId
@@ -68,7 +68,7 @@ export interface BundleContent {
   readonly values: readonly Uint8Array[]
   /** In the forms of `member-votes.ts`. */
   readonly votes: readonly Uint8Array[]
-  readonly extension: Extension | undefined
+  readonly metadata: Metadata | undefined
 }
 
 export interface Bundle extends BundleContent {
@@ -90,7 +90,7 @@ export class Bundles {
 
   /** The nonce distinguishes the bundle from an equal one that this member made before it lost its store. */
   sign(
-    { author, sequence, values, votes, extension }: BundleContent,
+    { author, sequence, values, votes, metadata }: BundleContent,
     nonce: Uint8Array,
   ): Transaction {
     const content = encodeList([
@@ -99,7 +99,7 @@ export class Bundles {
       encodeBytes(nonce),
       encodeList(values.map(encodeBytes)),
       encodeList(votes.map(encodeBytes)),
-      ...(extension === undefined ? [] : [encodeExtension(extension)]),
+      ...(metadata === undefined ? [] : [encodeMetadata(metadata)]),
     ])
     const signature = this.#context.keyring.sign(this.#digestOf(content))
     return this.#transactionOf(encodeList([content, encodeBytes(signature)]))
@@ -116,7 +116,7 @@ export class Bundles {
       sequence: content.number(1),
       values: stringsOf(content.list(3, BUNDLE_ITEMS_MAX)),
       votes: stringsOf(content.list(4, BUNDLE_ITEMS_MAX)),
-      extension: content.length > 5 ? decodeExtension(content.list(5, 5)) : undefined,
+      metadata: content.length > 5 ? decodeMetadata(content.list(5, 5)) : undefined,
       id: toHex(this.#digestOf(signed.raw(0))),
       signature: signed.bytes(1),
     }
@@ -136,13 +136,13 @@ export class Bundles {
   }
 }
 
-function encodeExtension({ clockMs, keepMs, snapshotFormat, keys, report }: Extension): Uint8Array {
+function encodeMetadata({ clockMs, keepMs, snapshotFormat, keys, report }: Metadata): Uint8Array {
   const numbers = [clockMs, keepMs, snapshotFormat].map(encodeInteger)
   const reports = report ? [encodeList([report.round, report.lengthMs].map(encodeInteger))] : []
   return encodeList([...numbers, encodeList(keys.map(encodeBytes)), ...reports])
 }
 
-function decodeExtension(items: RlpList): Extension {
+function decodeMetadata(items: RlpList): Metadata {
   const keys = stringsOf(items.list(3, BUNDLE_ITEMS_MAX))
   const report = items.length > 4 ? items.list(4, 2) : undefined
   return {

@@ -156,13 +156,13 @@ export class Delivery {
     const isNew = this.#isNew(batch)
     let { position } = batch.before
     for (const [at, submission] of batch.submissions.entries()) {
-      const { values, extension } = submission
+      const { values, metadata } = submission
       const own = callers[at]!
       const deliver = isNew ? this.#delivererOf(submission, batch) : () => NO_RESULT
       for (let i = 0; i < values.length; i++) {
         let result = deliver(i, position)
         // The result of a call with a key belongs to the state.
-        if (result instanceof Promise && (application.isAwaited || extension?.keys[i]?.length))
+        if (result instanceof Promise && (application.isAwaited || metadata?.keys[i]?.length))
           result = await result
         if (isNew) this.position = position + 1
         own[i]?.settle?.(position, result)
@@ -185,7 +185,7 @@ export class Delivery {
 
   /** A function that delivers the value with an index, unless it repeats an idempotency key, and returns its result. */
   #delivererOf(
-    { author, values, extension }: Submission,
+    { author, values, metadata }: Submission,
     { before: { members }, after }: AppliedBatch,
   ): (index: number, position: number) => unknown {
     const { application, kept, nameOf } = this.#init
@@ -194,11 +194,11 @@ export class Delivery {
     const deliver = (index: number, position: number): unknown =>
       application.deliver(values[index]!, position, name)
     const publicKey = members.get(author ?? '')?.key
-    if (publicKey === undefined || extension === undefined) return deliver
+    if (publicKey === undefined || metadata === undefined) return deliver
     const voters = Array.from(members.values(), ({ key }) => key)
-    const admit = kept.openBundle(publicKey, extension, voters)
+    const admit = kept.openBundle(publicKey, metadata, voters)
     return (index, position) => {
-      const key = extension.keys[index]
+      const key = metadata.keys[index]
       if (!key?.length) return deliver(index, position)
       return admit(key, values[index]!, () => deliver(index, position))
     }

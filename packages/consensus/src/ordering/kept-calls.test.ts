@@ -22,8 +22,8 @@ function emptyCalls(): KeptCalls {
 
 function bundle(kept: KeptCalls, voter: number, { clockMs = 1, lengthMs = 0 } = {}) {
   const report = { round: kept.time!.round, lengthMs }
-  const extension = { clockMs, keepMs: HOUR_MS, snapshotFormat: 1, keys: [], report }
-  const admit = kept.openBundle(VOTERS[voter]!, extension, VOTERS)
+  const metadata = { clockMs, keepMs: HOUR_MS, snapshotFormat: 1, keys: [], report }
+  const admit = kept.openBundle(VOTERS[voter]!, metadata, VOTERS)
   return (key: string): unknown => admit(utf8(key), VALUE, () => 'delivered')
 }
 

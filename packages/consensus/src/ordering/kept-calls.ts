@@ -6,7 +6,7 @@
 import { type ByteText, bytesToText, textToBytes } from '@bcos-ts/common'
 import { decodeList, encodeInteger, encodeList, type RlpList } from '@bcos-ts/protocol/internal'
 import { NO_RESULT, Refusal } from './awaited-values.ts'
-import type { Extension } from './bundle.ts'
+import type { Metadata } from './bundle.ts'
 import type { Context } from './context.ts'
 import { ExpiringKeys } from './expiring-keys.ts'
 import { GroupTime } from './group-time.ts'
@@ -109,10 +109,10 @@ export class KeptCalls {
     }
   }
 
-  /** Takes the times in an extended bundle, and returns the check for its calls. */
-  openBundle(publicKey: Uint8Array, extension: Extension, voterKeys: readonly Uint8Array[]): Admit {
+  /** Takes the times in a bundle with metadata, and returns the check for its calls. */
+  openBundle(publicKey: Uint8Array, metadata: Metadata, voterKeys: readonly Uint8Array[]): Admit {
     const tables = this.#tables
-    const bundle = { author: bytesToText(publicKey), voters: voterKeys.map(bytesToText), extension }
+    const bundle = { author: bytesToText(publicKey), voters: voterKeys.map(bytesToText), metadata }
     const judge =
       tables instanceof ExpiringKeys ? judgeInFormat2(tables, bundle) : this.#judge(tables, bundle)
     return (key, value, deliver) => {
@@ -142,8 +142,8 @@ export class KeptCalls {
   }
 
   #judge({ time, used, results }: Tables, bundle: BundleTerms): (key: ByteText) => Verdict {
-    const { author, voters, extension } = bundle
-    const { clockMs, keepMs, report } = extension
+    const { author, voters, metadata } = bundle
+    const { clockMs, keepMs, report } = metadata
     if (report !== undefined) time.note(author, clockMs, report)
     const nowMs = time.timeOfDay(voters)
     if (time.endRound(voters, this.#context.protocol.quorum(voters.length))) {
@@ -191,7 +191,7 @@ export class KeptCalls {
 interface BundleTerms {
   readonly author: ByteText
   readonly voters: readonly ByteText[]
-  readonly extension: Extension
+  readonly metadata: Metadata
 }
 
 function findIn(used: UsedKeys, key: Key): Finding | undefined {
@@ -200,8 +200,8 @@ function findIn(used: UsedKeys, key: Key): Finding | undefined {
 }
 
 function judgeInFormat2(table: ExpiringKeys, bundle: BundleTerms): (key: ByteText) => Verdict {
-  const { author, voters, extension } = bundle
-  const { clockMs, keepMs, keys } = extension
+  const { author, voters, metadata } = bundle
+  const { clockMs, keepMs, keys } = metadata
   if (keys.length > 0) table.advance(author, clockMs, voters)
   return (key) => {
     if (table.recordOf(key) !== undefined) return NO_RESULT

@@ -27,7 +27,7 @@ import {
 /** The formats of a log after the first. */
 export const LogFormat = {
   /** It has learners, idempotency keys and formats of snapshots. */
-  extended: 2,
+  metadata: 2,
   /** Its idempotency keys outlive their results. */
   lastingKeys: 3,
 } as const
@@ -37,7 +37,7 @@ export const LOG_FORMAT: number = LogFormat.lastingKeys
 const BATCH_WEIGHT = 8192
 
 export interface LogState extends Membership {
-  /** It is 1 until the log has an extended bundle. It never falls. */
+  /** It is 1 until the log has a bundle with metadata. It never falls. */
   readonly format: number
   /** The number of values. */
   readonly position: number
@@ -66,14 +66,14 @@ export function afterBundles(
   const members = new Map(state.members)
   let { format, position, entries } = state
   let weight = state.weight + BATCH_WEIGHT
-  for (const { author, sequence, id, values, votes, extension } of bundles) {
+  for (const { author, sequence, id, values, votes, metadata } of bundles) {
     let voter = members.get(author)
     if (voter === undefined) continue
-    const isExtended = extension !== undefined
-    if (isExtended)
-      format = Math.max(format, extension.report ? LogFormat.lastingKeys : LogFormat.extended)
-    for (const bytes of votes) voter = afterVote(voter, { bytes, isExtended }, state, rules)
-    const { snapshotFormat } = extension ?? voter
+    const hasMetadata = metadata !== undefined
+    if (hasMetadata)
+      format = Math.max(format, metadata.report ? LogFormat.lastingKeys : LogFormat.metadata)
+    for (const bytes of votes) voter = afterVote(voter, { bytes, hasMetadata }, state, rules)
+    const { snapshotFormat } = metadata ?? voter
     members.set(author, {
       ...voter,
       sequence,

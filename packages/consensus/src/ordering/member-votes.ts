@@ -84,14 +84,14 @@ export function pendingSteps({ members, goals }: Membership): [NodeId, MemberVot
   return [...goals].filter(([id, { goal }]) => members.has(id) || goal === 'voter')
 }
 
-/** The voter after one of its votes. `isExtended` tells the form of its bundle: the first form knows no learners. */
+/** The voter after one of its votes. `hasMetadata` tells the form of its bundle: the first form knows no learners. */
 export function afterVote(
   voter: Voter,
-  { bytes, isExtended }: { readonly bytes: Uint8Array; readonly isExtended: boolean },
+  { bytes, hasMetadata }: { readonly bytes: Uint8Array; readonly hasMetadata: boolean },
   before: Membership,
   { keyring }: Rules,
 ): Voter {
-  if (isExtended && bytes[0] === STEP) {
+  if (hasMetadata && bytes[0] === STEP) {
     const key = bytes.subarray(STEP_HEAD_BYTES)
     const id = keyring.idOf(key)
     const isDue =
@@ -100,7 +100,7 @@ export function afterVote(
     return isDue && !voter.steps.includes(id) ? { ...voter, steps: [...voter.steps, id] } : voter
   }
   const key = new Uint8Array(bytes.subarray(1))
-  const goal = (isExtended || bytes[0] === 1 ? GOALS[bytes[0]!] : undefined) ?? 'none'
+  const goal = (hasMetadata || bytes[0] === 1 ? GOALS[bytes[0]!] : undefined) ?? 'none'
   const others = without(voter.votes, key)
   // A vote for what is already decided withdraws the opposite vote.
   if (goal === goalOf(before, keyring.idOf(key))) return { ...voter, votes: others }

@@ -14,7 +14,7 @@ import {
   BUNDLE_BYTES_MAX,
   type Bundles,
   costOf,
-  type Extension,
+  type Metadata,
   MEMBER_BYTES_MAX,
   type Times,
 } from './bundle.ts'
@@ -185,15 +185,15 @@ export class Outbox {
     const next = this.#queue.splice(0, end < 0 ? Infinity : end)
     const values = next.filter(({ isVote }) => !isVote)
     const votes = next.filter(({ isVote }) => isVote)
-    // The first extended bundle also ends format 1 of the log.
-    const isExtended =
+    // The first bundle with metadata also ends format 1 of the log.
+    const hasMetadata =
       state().format === 1 || next.some(({ isVote, key }) => isVote || key !== undefined)
     const content = {
       author: context.self,
       sequence: author.sequence + 1,
       values: values.map((entry) => entry.bytes),
       votes: votes.map((entry) => entry.bytes),
-      extension: isExtended ? this.#extensionOf(values) : undefined,
+      metadata: hasMetadata ? this.#metadataOf(values) : undefined,
     }
     const transaction = bundles.sign(content, context.random.bytes(NONCE_BYTES))
     this.#send(bundles.read(transaction).id, {
@@ -203,7 +203,7 @@ export class Outbox {
     })
   }
 
-  #extensionOf(values: readonly Entry[]): Extension {
+  #metadataOf(values: readonly Entry[]): Metadata {
     const { times, snapshotFormat } = this.#init
     const hasKeys = values.some(({ key }) => key !== undefined)
     const keys = hasKeys ? values.map(({ key }) => key ?? EMPTY_BYTES) : []

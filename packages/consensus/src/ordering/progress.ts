@@ -31,7 +31,7 @@ export class Progress {
   }
 
   /**
-   * Whether the next extended bundle may have format 3. A learner that was never heard may not exist, and holds nothing back.
+   * Whether the next bundle with metadata may have format 3. A learner that was never heard may not exist, and holds nothing back.
    * If the format `isUrgent`, a quorum is enough, so that no absent or cheating voter can stop the calls of the others.
    */
   allowsLastingKeys(isUrgent: boolean): boolean {

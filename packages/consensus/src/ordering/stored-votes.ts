@@ -14,7 +14,7 @@ import type { Progress } from './progress.ts'
 const FORMAT = 1
 const VOTERS_KEY = 'voters'
 /** From its fifth item on, the record lists the members that know each of these formats. */
-const LISTED_FORMATS = [LogFormat.extended, LogFormat.lastingKeys]
+const LISTED_FORMATS = [LogFormat.metadata, LogFormat.lastingKeys]
 
 export interface StoredVotesInit {
   readonly context: Context

@@ -186,16 +186,16 @@ export class ValuePool {
   #isValid(transaction: Transaction): boolean {
     if (this.#valid.has(transaction)) return true
     const { bundles, keyring, isValid } = this.#init
-    const { author, id, signature, values, votes, extension } = bundles.read(transaction)
+    const { author, id, signature, values, votes, metadata } = bundles.read(transaction)
     const cost = [...values, ...votes].reduce((sum, item) => sum + costOf(item), 0)
-    const headBytes = extension === undefined ? 1 : STEP_HEAD_BYTES
+    const headBytes = metadata === undefined ? 1 : STEP_HEAD_BYTES
     const isWithinLimits =
       cost > 0 &&
       cost <= BUNDLE_BYTES_MAX &&
       transaction.raw.length <= cost + ENVELOPE_BYTES_MAX &&
       values.every(({ length }) => length <= VALUE_BYTES_MAX) &&
       votes.every(({ length }) => length > 1 && length <= headBytes + KEY_BYTES_MAX) &&
-      (extension?.keys ?? []).every(({ length }) => length <= IDEMPOTENCY_KEY_BYTES_MAX)
+      (metadata?.keys ?? []).every(({ length }) => length <= IDEMPOTENCY_KEY_BYTES_MAX)
     if (!isWithinLimits || !keyring.verify(signature, fromHex(id), author)) return false
     if (!values.every((value) => isValid(value))) return false
     this.#valid.add(transaction)

@@ -1,7 +1,7 @@
 import { forwarding } from '@bcos-ts/protocol/internal/parts'
 import type { ConsensusEngine, ImportResult, TxPool } from '@bcos-ts/protocol/ports'
-import type { PbftExtension } from '../driver/extension.ts'
 import { PbftDriver, type PbftDriverInit } from '../driver/pbft-driver.ts'
+import type { PbftVariant } from '../driver/variant.ts'
 import { RPBFT_DEFAULTS, type RpbftHost, type RpbftOptions } from './host.ts'
 import { PrepareTree } from './prepare-tree.ts'
 import { isRotation } from './rotation-transaction.ts'
@@ -22,12 +22,12 @@ export function createRpbftEngine(
 export function rpbftParts(
   host: RpbftHost,
   options: Partial<RpbftOptions> = {},
-): PbftDriverInit & { readonly extension: PbftExtension } {
+): PbftDriverInit & { readonly variant: PbftVariant } {
   const complete = { ...RPBFT_DEFAULTS, ...options }
   return {
     host: { ...host, pool: withoutRotations(host.pool) },
     options,
-    extension: {
+    variant: {
       type: 'rpbft',
       rotation: new Rotation(host),
       spreading: (plain, isBcosTsPeer) =>

@@ -42,7 +42,7 @@ export function createVersionExchange(context: GroupContext, chain: BlockStore):
 function historyOf({ settings, components, parts }: GroupContext): ContractHistory {
   return {
     dataFolder: settings.dataFolder,
-    versions: versionsOf(components.contracts.extensions ?? []),
+    versions: versionsOf(components.contracts.custom ?? []),
     isShared: parts.storageKind === 'server',
     logger: components.logger,
   }

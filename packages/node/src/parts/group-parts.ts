@@ -45,7 +45,7 @@ export function groupPartsOf(settings: GroupSettings, given: GivenParts): GroupP
   if (contracts !== undefined && contracts.laneEntry === undefined) functions.push('contracts')
   if (parts !== undefined) {
     const hasOtherContracts = (parts.contracts ?? []).some(
-      (one) => contracts !== undefined && contracts.extensions?.includes(one) !== true,
+      (one) => contracts !== undefined && contracts.custom?.includes(one) !== true,
     )
     const twice = hasOtherContracts
       ? 'contracts'

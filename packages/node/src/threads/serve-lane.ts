@@ -19,15 +19,15 @@ import { type LoadedParts, loadParts } from '../parts/load-parts.ts'
  * Runs a lane, or a whole group, on this thread. A program that passes its contracts to `chainContracts` has a module
  * that calls this function with them. A module of parts needs no such module.
  */
-export async function serveLane(extensions: readonly NativeContract[] = []): Promise<void> {
+export async function serveLane(custom: readonly NativeContract[] = []): Promise<void> {
   await serveThread<ThreadData, GroupOwner & IndexOwner>((data, owner) =>
-    open(data, extensions, owner),
+    open(data, custom, owner),
   )
 }
 
 async function open(
   data: ThreadData,
-  extensions: readonly NativeContract[],
+  ofProgram: readonly NativeContract[],
   owner: WorkerChannel<GroupOwner & IndexOwner>,
 ): Promise<Served<object>> {
   if (data.role === 'proofs') return createHiddenTransferVerifier(data.verdicts)
@@ -37,7 +37,7 @@ async function open(
   const suites = await createNodeSuites()
   const suite = suites[data.suiteName]
   const place = { path, cipher: dataKey && entryCipherOf(suite, dataKey) }
-  const custom = [...new Set([...(parts?.contracts ?? []), ...extensions])]
+  const custom = [...new Set([...(parts?.contracts ?? []), ...ofProgram])]
   switch (data.role) {
     case 'storage':
       return serveLevelWriter(place)

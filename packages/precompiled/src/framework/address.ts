@@ -4,10 +4,10 @@ import { addressOfNumber } from '@bcos-ts/protocol/internal/contracts'
 import { InvalidDeclarationError } from '../errors.ts'
 
 /** Address range of custom contracts. */
-const EXTENSION_ADDRESSES = { first: 0x5001, last: 0xffff } as const
+const CUSTOM_ADDRESSES = { first: 0x5001, last: 0xffff } as const
 
 export function assertCustomAddress(name: string, address: number): void {
-  const { first, last } = EXTENSION_ADDRESSES
+  const { first, last } = CUSTOM_ADDRESSES
   if (Number.isInteger(address) && address >= first && address <= last) return
   throw new InvalidDeclarationError(
     name,

@@ -32,10 +32,10 @@ export interface NativeContractsInit {
  * block, when a version changes the type of a variable, or when a custom one is outside its range.
  */
 export function createNativeContracts(init: NativeContractsInit): NativeContracts {
-  const { builtIn, extensions = [] } = init
+  const { builtIn, extensions: custom = [] } = init
   const unchecked = assemble(init, false)
-  if (extensions.length === 0) return unchecked
-  return { ...assemble({ builtIn, extensions: extensions.map(checkedContract) }, true), unchecked }
+  if (custom.length === 0) return unchecked
+  return { ...assemble({ builtIn, extensions: custom.map(checkedContract) }, true), unchecked }
 }
 
 function assemble(init: NativeContractsInit, isGuarded: boolean): NativeContracts {
@@ -77,10 +77,10 @@ function assemble(init: NativeContractsInit, isGuarded: boolean): NativeContract
 /** The contracts of this format version, and all custom ones. */
 function scheduleFor(
   { laterContracts }: VersionRules,
-  { builtIn, extensions = [] }: NativeContractsInit,
+  { builtIn, extensions: custom = [] }: NativeContractsInit,
 ): Schedule {
   const ofFormat = builtIn.filter(({ address }) => !laterContracts.includes(address))
-  return scheduleOf([...new Set([...contractsOfExtensions, ...ofFormat]), ...extensions])
+  return scheduleOf([...new Set([...contractsOfExtensions, ...ofFormat]), ...custom])
 }
 
 /** A custom contract cannot be a later version of a built-in one, which every node must execute alike. */

@@ -28,7 +28,7 @@ let world: World
 let calls: Calls
 
 beforeEach(async () => {
-  world = await new World({ extensions: [helloWorld] }).start()
+  world = await new World({ custom: [helloWorld] }).start()
   calls = new Calls(world.open(), world.suite)
 })
 

@@ -1,5 +1,5 @@
 /**
- * Extension points for protocols that add to PBFT, such as rPBFT.
+ * What a variant of PBFT, such as rPBFT, can add to the driver or replace in it.
  * @module
  */
 import type { Block, NodeId, Transaction } from '@bcos-ts/protocol'
@@ -52,7 +52,7 @@ export interface CommitteeRotation {
   refuses(block: Block, proposer: NodeId): string | undefined
 }
 
-export interface PbftExtension {
+export interface PbftVariant {
   readonly type: 'rpbft'
   readonly rotation: CommitteeRotation
   readonly spreading: (plain: Spreading, isBcosTsPeer: (nodeId: NodeId) => boolean) => Spreading
