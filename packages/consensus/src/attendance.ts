@@ -1,11 +1,11 @@
 /**
- * Measures how long each sealer has not voted. A group goes on without it, so nothing else shows that a reserve is lost.
+ * Measures how long each sealer has not voted. A group goes on without a silent sealer, so nothing else shows that a reserve is lost.
  * @module
  */
 import type { Clock } from '@bcos-ts/common'
 import type { NodeId } from '@bcos-ts/protocol'
 
-/** After this time without a block, a group has nothing to vote on but its views. */
+/** After this time without a block, a view change counts as a sealer's vote, because the group has nothing else to vote on. */
 const IDLE_MS = 30_000
 
 export type Activity = 'vote' | 'viewChange'
@@ -29,7 +29,7 @@ export class Attendance {
     this.#blockAtMs = this.#clock.nowMs()
   }
 
-  /** The whole seconds since the last vote of each of these sealers, or since it was first asked for. Forgets all others. */
+  /** The whole seconds since the last vote of each of these sealers, or since this method was first asked about it. Forgets all other sealers. */
   silenceOf(sealers: readonly NodeId[]): Readonly<Record<NodeId, number>> {
     const nowMs = this.#clock.nowMs()
     const times = sealers.map((one) => [one, this.#votedAtMs.get(one) ?? nowMs] as const)

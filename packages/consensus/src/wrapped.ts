@@ -7,12 +7,12 @@ import { encodeInteger } from '@bcos-ts/protocol/internal'
 
 export { safeInteger, unwrap } from '@bcos-ts/protocol/internal/quorum'
 
-/** C++ nodes write 64-bit numbers through a 32-bit overload (protocol/encodings §4, item 2). */
+/** Encodes the low 32 bits of a number, because C++ nodes write 64-bit numbers through a 32-bit overload (protocol/encodings §4, item 2). */
 export function encodeLow32(value: number): Uint8Array {
   return encodeInteger(value % 2 ** 32)
 }
 
-/** `W(…)`: a list with one byte string, which contains the items without a list around them. */
+/** The encoding that the protocol pages call `W(…)`: a list with one byte string, which contains the items without a list around them. */
 export function wrap(...items: readonly Uint8Array[]): Uint8Array {
   return concatBytes(...wrapped(...items))
 }
@@ -24,7 +24,7 @@ const STRING = 0x80
 const LIST = 0xc0
 const SHORT_MAX = 55
 
-/** A byte string. */
+/** The RLP string of these bytes, in pieces. */
 export function stringOf(...content: Pieces): Pieces {
   const [only] = content
   const isOwnEncoding = content.length === 1 && only?.length === 1 && (only[0] ?? 0) < STRING
@@ -32,12 +32,12 @@ export function stringOf(...content: Pieces): Pieces {
   return [headerOf(STRING, content), ...content]
 }
 
-/** A list of encoded items. */
+/** The RLP list of these encoded items, in pieces. */
 export function listOf(...items: Pieces): Pieces {
   return [headerOf(LIST, items), ...items]
 }
 
-/** The same as {@link wrap}. */
+/** The encoding of {@link wrap}, in pieces. */
 export function wrapped(...items: Pieces): Pieces {
   return listOf(...stringOf(...items))
 }

@@ -2,7 +2,7 @@ import { type Clock, TokenBucket } from '@bcos-ts/common/internal'
 import type { NodeId } from '@bcos-ts/protocol'
 import type { TransactionsAnswer } from '../pbft/messages.ts'
 
-/** More than an honest sealer downloads, and less than this node can encode. */
+/** The rate limit for answers to one sealer: more than an honest sealer downloads, and less than this node can encode. */
 const BYTES_PER_SECOND = 200_000_000
 const DEBT_MAX_MS = 1000
 

@@ -7,7 +7,7 @@ import { type HashText, SEALED_BYTES_MAX, type Transaction } from '@bcos-ts/prot
 import type { ExecutedBlock } from '@bcos-ts/protocol/ports'
 import type { PbftHost } from './host.ts'
 
-/** A block that writes these can change the limit of transactions or the sealers of the next one. */
+/** The system tables through which a block can change the limit of transactions or the sealers of the next block. */
 const TABLES_OF_RULES: ReadonlySet<string> = new Set(['_sys_config_', '_sys_consensus_'])
 
 /**
@@ -22,7 +22,7 @@ export function transactionsAfter(
   const { header, transactions: mined } = block
   if (pool.size() < mined.length + count) return undefined
   if (pool.hasCppMembers() || pool.budget?.needsTrial(count) === true) return undefined
-  // The pool has one transaction for each nonce. If it has those of the parent, no other one has a nonce of the parent.
+  // The pool has one transaction for each nonce. If it has the parent's transactions, no other one in it has a nonce of the parent.
   const except = new Set<HashText>()
   for (const { hashText } of mined) {
     if (pool.get(hashText) === undefined) return undefined

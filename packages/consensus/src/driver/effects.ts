@@ -109,7 +109,7 @@ export class Effects {
     }
   }
 
-  /** A message that the token with the key cannot sign now is lost, as on the network. */
+  /** Runs work that signs. If the HSM cannot sign now, returns `undefined`: the message is lost, as on the network. */
   #signing<T>(work: () => T): T | undefined {
     try {
       return work()
@@ -142,8 +142,8 @@ export class Effects {
   }
 
   /**
-   * New proposals and large proposals are sent as transaction hashes. Empty proposals, and small ones that a later view
-   * repeats, are sent as ordinary packets, which need no second request.
+   * Sends a proposal. New and large ones go as transaction hashes. Empty proposals, and small ones that a later view repeats, go as
+   * ordinary packets, which need no second request.
    */
   #propose(effect: Effect<'propose'>, state: PbftState): undefined {
     const { signer, outgoing, host } = this.#init
@@ -151,7 +151,7 @@ export class Effects {
     const { hash } = proposal
     const isEmptyBlock = isEmpty(proposal)
     const isByHashes = !isEmptyBlock && this.#isByHashes(effect, state)
-    // The first copy of a large proposal may still be under way.
+    // A large proposal is not sent whole to one sealer again, because its first copy may still be under way.
     if (!isByHashes && effect.to !== undefined && isLarge(proposal.block)) return undefined
     const packetType = isByHashes ? PbftPacketType.prepareWithHashes : PbftPacketType.packet
     const bond = prepareBinding(hash, host.suite)
@@ -173,7 +173,7 @@ export class Effects {
     return undefined
   }
 
-  /** Nodes of this implementation read hashes whatever their own option says. */
+  /** Whether to send a proposal as transaction hashes. Nodes of this implementation read hashes whatever their own option says. */
   #isByHashes({ proposal, isAgain, to }: Effect<'propose'>, { committee }: PbftState): boolean {
     const { options, host, isBcosTsPeer } = this.#init
     const isRepeatedToOurs = to !== undefined && isBcosTsPeer(committee.sealers[to] ?? '')
@@ -201,7 +201,7 @@ export class Effects {
     const invalid = check.refusal(proposal, state)
     if (invalid?.fitting !== undefined) sealer.onTooMuchWork()
     const refusal = invalid?.reason ?? this.#refusesRotation(proposal, state)
-    // It is `undefined` only if the token has failed, which says nothing about the block.
+    // The result is `undefined` only if the HSM has failed, which says nothing about the block.
     const result = this.#signing(() => ({
       execution:
         refusal === undefined
@@ -237,7 +237,7 @@ export class Effects {
     const { host, transactions, clock } = this.#init
     const proposal = state.round?.proposal
     if (proposal?.hash !== effect.hash) return undefined
-    // Gossip may have delivered them in the meantime, or they are in the pool and not decoded yet.
+    // Gossip may have delivered the missing transactions in the meantime, or they are in the pool and not decoded yet.
     const whole = lookUp(proposal, host) ?? transactions.complete(proposal)
     if (whole !== undefined) return { type: 'filled', proposal: whole, nowMs: clock.nowMs() }
     const to = state.committee.sealers[effect.to]
@@ -289,7 +289,7 @@ export class Effects {
     outgoing.sendPacket(to, packetId, data)
   }
 
-  /** Synchronisation may have committed the block first. Then there is nothing to write. */
+  /** Writes the decided block to the ledger, unless synchronisation has committed it first. */
   async #commit(effect: Effect<'commit'>, state: PbftState): Promise<PbftEvent> {
     const { host, executions, sealer, logger, clock } = this.#init
     const { height, proposal, commits } = effect
@@ -311,7 +311,7 @@ export class Effects {
     return headEvent(host, clock.nowMs())
   }
 
-  /** For its own commit, a node stores only its sign vote and repeats that. */
+  /** The commit proof of a block. For its own commit vote, a node stores only its sign vote, so it signs the commit vote again here. */
   #proofOf({ proposal, commits }: Effect<'commit'>, state: PbftState): Uint8Array | undefined {
     const { signer } = this.#init
     const { committee } = state

@@ -76,8 +76,8 @@ export class Executions {
   }
 
   /**
-   * Sealers that count work differently sign different results for a transaction at the limit of work. No proposal with
-   * that transaction then gets a quorum, so it must leave the pool.
+   * Refuses a block with a transaction at the limit of work that keeps failing. Sealers that count work differently sign different results
+   * for it. No proposal with that transaction then gets a quorum, so it must leave the pool.
    */
   #refusalOfDisputed({ block: { header, transactions } }: ExecutedBlock): Refusal | undefined {
     const hash = transactions.at(-1)?.hashText
@@ -116,7 +116,10 @@ export class Executions {
     }
   }
 
-  /** A proposal by hashes gets its transactions only now. */
+  /**
+   * Whether the transactions match the root in the header, which formats before 2.2 can check only here: a proposal by hashes gets its
+   * transactions late.
+   */
   #hasRoot(proposal: CompleteProposal): boolean {
     const { suite, rules } = this.#init
     return rules?.hasHashTrees !== false || hasListRoot(proposal, suite, rules)
@@ -133,7 +136,10 @@ export class Executions {
   }
 }
 
-/** With a receipts root, a leader could pass its proposal off as a committed block, which has fewer checks. */
+/**
+ * The block without the results of an execution. With a receipts root, a leader could pass its proposal off as a committed block, which has
+ * fewer checks.
+ */
 function withoutResult(block: Block): Block {
   if (equalBytes(block.header.receiptsRoot, ZERO_HASH)) return block
   return { ...block, header: { ...block.header, receiptsRoot: ZERO_HASH } }

@@ -38,7 +38,7 @@ export interface PbftHost {
   /** Clock for block timestamps, aligned between the nodes of a group (protocol/synchronisation §9). */
   readonly blockClock: Clock
   readonly timers: Timers
-  /** Messages already include the group id. */
+  /** The logger of the group. Its messages already include the group id. */
   readonly logger: Logger
   readonly chain: Pick<
     BlockStore,
@@ -79,8 +79,8 @@ export interface PbftHost {
    */
   readonly onStopped?: (listener: (id: NodeId) => void) => () => void
   /**
-   * The engine has stopped permanently: the disk or the ledger failed, or an invariant is broken. Called at most once.
-   * Stop the node too: a node that continues could contradict its votes.
+   * Called at most once, when the engine has stopped permanently: the disk or the ledger failed, or an invariant is broken. Stop the node
+   * too: a node that continues could contradict its votes.
    */
   onFailure(error: Error): void
 }
@@ -111,7 +111,7 @@ export interface PbftOptions {
   readonly hasCppMembers?: boolean
 }
 
-/** Applies to every option that the caller of a PBFT engine leaves out. */
+/** The value of each option that the caller of a PBFT engine leaves out. */
 export const PBFT_DEFAULTS: PbftOptions = {
   ttl: 2,
   minBlockGenerationMs: 500,

@@ -37,11 +37,11 @@ export interface ReadingContext {
   readonly suite: CryptoSuite
   readonly txCountLimit: number
   readonly rules: VersionRules | undefined
-  /** Synchronisation delivers blocks up to this height. */
+  /** The height up to which synchronisation delivers the blocks. */
   readonly deferUpTo: number
   /** Sealers known to be malicious at this height. This reader adds to the set. */
   readonly faulty: Set<number>
-  /** Prepares arrive through other nodes. A forwarding node can withhold a prepare but cannot change its content. */
+  /** Whether prepares arrive through other nodes. A forwarding node can withhold a prepare but cannot change its content. */
   readonly isPrepareRelayed: boolean
   isConnected(nodeId: NodeId): boolean
   /** A transaction from the pool. Its signature has been checked. */
@@ -59,9 +59,9 @@ interface Received {
 /** Why a packet was dropped, for the log. */
 interface Dropped {
   readonly reason: string
-  /** Set for a message that its author has sent itself. It may only have come too late. */
+  /** The kind of the dropped message, if its author has sent it directly. Such a message may only have come too late. */
   readonly own?: Activity | undefined
-  /** Whether that author is at most one block behind. */
+  /** Whether the author of the dropped message is at most one block behind. */
   readonly isNear?: boolean
 }
 
@@ -72,7 +72,7 @@ interface Incomplete {
 
 /** A forwarded vote whose binding this node can check only after its own execution. */
 interface Early {
-  /** A later vote with this key replaces it. */
+  /** The key under which the vote waits. A later vote with the same key replaces it. */
   readonly earlyKey: string
 }
 
@@ -80,7 +80,7 @@ export type Reading = Received | Dropped | Incomplete | Early
 
 const dropped = (reason: string): Dropped => ({ reason })
 
-/** `nearHeight` is the height in such a message of a sealer that is one block behind. */
+/** What a dropped message shows about its author, if it came directly. `nearHeight` is the height that a sealer one block behind puts in it. */
 function ownPart(
   own: Activity,
   body: SignedBody,
@@ -90,7 +90,7 @@ function ownPart(
   return body.index === from ? { own, isNear: body.height >= nearHeight } : {}
 }
 
-/** Never throws for data from a peer: every input gives a result. */
+/** Decodes and verifies a PBFT packet. Never throws for data from a peer: every input gives a result. */
 export function readPacket(context: ReadingContext, payload: Uint8Array, from: number): Reading {
   try {
     const envelope = decodeEnvelope(payload)
@@ -116,8 +116,8 @@ export function readPacket(context: ReadingContext, payload: Uint8Array, from: n
 }
 
 /**
- * Signatures of C++ nodes do not cover the message kind (W8), so a forwarded copy may have been changed. It is accepted
- * only when its author is not connected to this node.
+ * Whether a message is a forwarded copy to refuse. Signatures of C++ nodes do not cover the message kind (W8), so such a copy may have been
+ * changed. It is accepted only when its author is not connected to this node.
  */
 function isSecondHand(context: ReadingContext, index: number, from: number): boolean {
   const owner = context.state.committee.sealers[index]
@@ -153,7 +153,7 @@ function readPrepare(context: ReadingContext, envelope: Envelope, from: number):
   // Decoding a proposal is expensive. Proposals from a sealer that has already sent an invalid one are not decoded.
   if (blamed === from) context.faulty.add(from)
   const proposal = decodeProposal(body.block, { hash: body.hash, txCountLimit, rules }, suite)
-  // The flag is not signed: any forwarding node could set it (W6).
+  // The flag for an empty block is not signed: any forwarding node could set it (W6).
   if (envelope.isEmptyBlock && !isEmpty(proposal)) return dropped('marked as empty, but it is not')
   const checked = checkTransactions(context, proposal)
   if (checked === undefined) return dropped('a transaction has an invalid signature')
@@ -207,8 +207,8 @@ function readVote(
     return { reason: refusal, ...ownPart('vote', body, from, state.head.number) }
   const vote = { ...body, bond: bindingOf(body.timestamp) }
   if (vote.index !== from) {
-    // The sender may have changed the kind or the hash, or taken the message from another group. It would then take the
-    // place of its author's real vote.
+    // A forwarded vote must match this node's own execution. The sender may have changed the kind or the hash, or taken the message from
+    // another group. It would then take the place of its author's real vote.
     const execution = state.round?.execution
     const isPresent = vote.height === consensusHeight(state) && vote.view === state.view
     if (!isPresent || execution === undefined)
@@ -228,7 +228,7 @@ function readViewChange(context: ReadingContext, envelope: Envelope, from: numbe
   if (stale !== undefined && !wantsAnswer)
     return { reason: stale, ...ownPart('viewChange', body, from, state.head.number - 1) }
   if (!isBoundTo(body, viewChangeBinding(hash, suite))) return dropped('the binding does not match')
-  // Only its hash ties a request to this group, and this node cannot check the hash of a later block.
+  // Only its hash ties a view change to this group, and this node cannot check the hash of a later block.
   if (index !== from && height !== state.head.number) return dropped('forwarded, and too far ahead')
   // The binding says that this is a view change, so anybody may bring it.
   const isBound = bindingOf(body.timestamp) !== undefined

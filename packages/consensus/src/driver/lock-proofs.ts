@@ -41,8 +41,8 @@ export function lockProofPacket(
 export type HashedLock = Omit<Lock, 'proposal'> & { readonly proposal: Proposal }
 
 /**
- * Reads either form. The sign votes cover only the header, so the transactions must match its root. Does not check the
- * signatures. Throws a typed error for malformed bytes.
+ * Reads a lock proof whose proposal is whole or by hashes. The sign votes cover only the header, so the transactions must match its root.
+ * Does not check the signatures. Throws a typed error for malformed bytes.
  */
 export function hashedLockOf(
   proof: LockProof,
@@ -57,7 +57,10 @@ export function hashedLockOf(
   return lockWith(proposal, proof, suite)
 }
 
-/** `undefined` if the transactions are not those of the header. Before format 2.2, their hashes alone cannot show that. */
+/**
+ * The lock with its complete proposal, or `undefined` if the transactions are not those of the header. Before format 2.2, their hashes
+ * alone cannot show that.
+ */
 export function withProposal(
   lock: HashedLock,
   proposal: CompleteProposal,

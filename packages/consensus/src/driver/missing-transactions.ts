@@ -13,7 +13,7 @@ import type { Spreading } from './variant.ts'
 
 /** A sealer that sends nothing for this time after a request will not answer it. */
 const ANSWER_MS = 3000
-/** The number of requested transactions that can outlast their height. */
+/** The most requests for transactions that stay open when a new height begins. */
 const KEPT_REQUESTS_MAX = 20_000
 
 export interface MissingTransactionsInit {
@@ -32,13 +32,13 @@ export interface MissingTransactionsInit {
 export class MissingTransactions {
   readonly #init: MissingTransactionsInit
   readonly #wait: TransferWait
-  /** Each with the sealer that was asked last. */
+  /** The requested transactions, each with the sealer that was asked last. */
   readonly #requested = new Map<HashText, NodeId>()
   /** Until when the answer of each asked sealer is expected. */
   readonly #answerDueMs = new Map<NodeId, number>()
-  /** The pool may refuse a transaction that is valid in a block. */
+  /** The transactions that have arrived in answers. They are kept here, because the pool may refuse one that is valid in a block. */
   readonly #received = new Map<HashText, Transaction>()
-  /** Those of the last request that are not in the pool yet. */
+  /** The transactions of the last request that are not in the pool yet. */
   #awaited = new Set<HashText>()
   /** Valid lock proofs that wait for transactions, by sender. So a sealer that withholds them displaces no other proof. */
   readonly #locks = new Map<number, HashedLock>()
@@ -48,7 +48,7 @@ export class MissingTransactions {
     this.#wait = new TransferWait(init.network, init.clock)
   }
 
-  /** Leaves out the transactions whose answer may still come, also from the leader of an earlier view. */
+  /** Requests the missing transactions of a proposal, except those whose answer may still come, also from the leader of an earlier view. */
   request(proposal: Proposal, to: NodeId): void {
     const { network, clock, outgoing } = this.#init
     const lacking = lookInPool(proposal, this).missing
@@ -77,15 +77,18 @@ export class MissingTransactions {
     this.request(lock.proposal, to)
   }
 
-  /** Returns `true` for the last missing one. Gossip is often faster than the answer, which needs a round trip. */
+  /**
+   * Notes a new transaction in the pool, and returns `true` if it was the last missing one. Gossip is often faster than the answer, which
+   * needs a round trip.
+   */
   onAdded({ hashText }: Transaction): boolean {
     return this.#awaited.size > 0 && this.#awaited.delete(hashText) && this.#awaited.size === 0
   }
 
-  /** Throws a typed error for malformed bytes. Ignores everything after an invalid transaction. */
+  /** Takes the transactions from a sealer's answer, up to the first invalid one. Throws a typed error for malformed bytes. */
   receive(payload: Uint8Array, from: NodeId): void {
     const { pool, suite } = this.#init
-    // Only the answer to a further request can follow, and its bytes would show it.
+    // The wait for this sealer ends. Only the answer to a further request can follow, and its arriving bytes would show it.
     if (this.#answerDueMs.has(from)) this.#answerDueMs.set(from, 0)
     const wanted = new Map<HashText, Transaction>()
     for (const raw of decodeTransactionsAnswer(payload).transactions) {
@@ -93,14 +96,14 @@ export class MissingTransactions {
       const { hashText } = decoded
       // Only requested transactions are worth a signature check, and each only once.
       if (!this.#requested.has(hashText) || wanted.has(hashText)) break
-      // The signature of one in the pool has been checked.
+      // Prefers the copy in the pool, whose signature has been checked.
       wanted.set(hashText, pool.get(hashText) ?? decoded)
     }
     const transactions = [...wanted.values()]
     for (const transaction of transactions.slice(0, countWellSigned(transactions, suite))) {
       this.#requested.delete(transaction.hashText)
       this.#received.set(transaction.hashText, transaction)
-      // Saves gossip a second check.
+      // The import saves a second check of the signature when gossip brings the transaction.
       pool.import(transaction, from)
     }
   }
@@ -127,7 +130,7 @@ export class MissingTransactions {
     return events
   }
 
-  /** The same for the proposal of the current round. */
+  /** The `filled` event for the proposal of the current round, once all its transactions have arrived. */
   filled({ round }: PbftState, nowMs: number): PbftEvent | undefined {
     const proposal = round?.stage === 'fetching' ? this.complete(round.proposal) : undefined
     return proposal && { type: 'filled', proposal, nowMs }

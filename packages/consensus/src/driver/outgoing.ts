@@ -78,7 +78,7 @@ export class Outgoing implements Spreading {
     this.#host.network.multicast(fresh, { protocolId: this.protocolId, packetType, payload })
   }
 
-  /** PBFT has no other messages. */
+  /** Does nothing, because plain PBFT has no further types of messages. */
   hear(): void {}
 
   stop(): void {}

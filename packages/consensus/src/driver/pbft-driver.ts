@@ -39,7 +39,7 @@ import { WorkLoop } from './work-loop.ts'
 /** Interval at which a synchronising leader checks whether it may seal. */
 const SYNC_POLL_MS = 200
 
-/** The node around the pure protocol, and changes to that protocol. */
+/** What a PBFT driver needs: the node around the pure protocol, and changes to that protocol. */
 export interface PbftDriverInit {
   readonly host: PbftHost
   readonly options?: Partial<PbftOptions>
@@ -108,7 +108,7 @@ export class PbftDriver implements BuiltInEngine {
     this.#reportCppSealers = cppSealerReporter(this.#logger)
   }
 
-  /** Throws `CONSENSUS_VOTES_CORRUPT` when the persisted votes cannot be read. */
+  /** Starts the engine. Throws `CONSENSUS_VOTES_CORRUPT` when the persisted votes cannot be read. */
   async start(): Promise<void> {
     if (this.#loop.isStopping && !(await this.#loop.mayRestart())) return
     if (this.#running !== undefined) return
@@ -238,14 +238,14 @@ export class PbftDriver implements BuiltInEngine {
     this.#loop.wake()
   }
 
-  /** Any error here comes from the disk, the ledger or a bug, so the engine stops permanently. */
+  /** Stops the engine permanently, because any error here comes from the disk, the ledger or a bug. */
   #fail(failure: Error): void {
     this.#end()
     this.#logger.log('fatal', failure.message)
     this.#host.onFailure(failure)
   }
 
-  /** Order of processing: commits, then timeouts, then messages. */
+  /** Starts the next piece of work: commits come first, then timeouts, then messages. */
   #nextWork(): Promise<void> | undefined {
     const running = this.#running
     if (running === undefined) return undefined
@@ -406,7 +406,7 @@ export class PbftDriver implements BuiltInEngine {
     await this.#onArrived(running)
   }
 
-  /** Missing transactions have arrived, in an answer or by gossip. */
+  /** Continues the work that waited for missing transactions, which have arrived in an answer or by gossip. */
   async #onArrived(running: Running): Promise<void> {
     this.#haveArrived = false
     if (this.#sync.isHalted()) return
@@ -438,7 +438,7 @@ export class PbftDriver implements BuiltInEngine {
     this.#reportCppSealers(transition.state)
     if (event.type === 'head') {
       beginHeight(running, viewChain(this.#host))
-      // A new committee has other connections.
+      // The connections must be reported again, because a new committee has other ones.
       this.#arePeersDue = true
     }
     if (event.type === 'executed' || event.type === 'head') releaseEarlyVotes(running, this.#inbox)

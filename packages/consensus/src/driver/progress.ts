@@ -127,7 +127,7 @@ function missingProposal(telling: ProgressView): string {
     : `a proposal of the leader: ${reasonOf(leader, 'has not proposed')}; ${pending} transactions are pending`
 }
 
-/** `2 of 3 signs; node 3f2a0c11… has been disconnected for 12 s`. */
+/** Describes the votes that a block lacks, such as `2 of 3 signs; node 3f2a0c11… has been disconnected for 12 s`. */
 function missingVotes(
   { state, sealers }: ProgressView,
   what: string,

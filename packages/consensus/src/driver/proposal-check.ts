@@ -1,6 +1,6 @@
 /**
- * A sealer votes only for what it could have proposed (protocol/pbft §15). These checks change no hash, and committed
- * blocks never pass through them.
+ * Checks a proposal before the vote: a sealer votes only for what it could have proposed (protocol/pbft §15). These checks change no hash,
+ * and committed blocks never pass through them.
  * @module
  */
 import type { BlockHeader, HashText } from '@bcos-ts/protocol'
@@ -15,7 +15,7 @@ import type { CommitteeRotation } from './variant.ts'
 
 /** How far the time of a block may be ahead of the group's time. */
 const AHEAD_MAX_MS = 15_000
-/** How far it may be behind. A proposal can take long to arrive. */
+/** How far the time of a block may be behind the group's time. A proposal can take long to arrive. */
 const BEHIND_MAX_MS = 60_000
 /** The time of a genesis block whose file has none. */
 const NO_TIME = 2n ** 63n - 1n
@@ -62,8 +62,8 @@ export class ProposalCheck {
   }
 
   /**
-   * A block without a lock must be new: it names its leader as the author, and has the present time. A C++ leader cannot
-   * prove its lock, and clocks can be wrong. So the rule ends when the proposal of an honest leader has failed at this height.
+   * Refuses an old block without a lock. A new block names its leader as the author, and has the present time. A C++ leader cannot prove
+   * its lock, and clocks can be wrong. So the rule ends when the proposal of an honest leader has failed at this height.
    */
   #refusesAsOld(
     { hash, header }: CompleteProposal,
@@ -82,8 +82,8 @@ export class ProposalCheck {
   }
 
   /**
-   * Locked sealers sign nothing else, so refusing their proposal could stop the group. Locks of C++ sealers have no proof.
-   * But an honest leader repeats the proposal of another sealer only when it is locked on it.
+   * Whether a quorum is known to have signed the proposal. Locked sealers sign nothing else, so refusing their proposal could stop the
+   * group. Locks of C++ sealers have no proof. But an honest leader repeats the proposal of another sealer only when it is locked on it.
    */
   #isSignedByQuorum({ hash, header }: CompleteProposal, state: PbftState): boolean {
     const { lock, round, committee } = state
@@ -95,7 +95,10 @@ export class ProposalCheck {
   }
 }
 
-/** A proposal that came before its parent was decoded under the limit before that parent. No node could download such a block. */
+/**
+ * The reason to refuse a block with too many transactions, which no node could download. A proposal that came before its parent was decoded
+ * under the older limit.
+ */
 function refusesCount(
   count: number,
   chain: ProposalCheckInit['host']['chain'],

@@ -19,7 +19,7 @@ export interface CommittedBlock {
   readonly txCount: number
 }
 
-/** One line per block. `get_tps.sh` reads it. */
+/** Logs one line for each committed block. `get_tps.sh` reads it. */
 export function reportCommit(logger: Logger, block: CommittedBlock, state: PbftState): void {
   const { header, hash, txCount } = block
   logger.info('^^^^^^^^Report', {
@@ -86,7 +86,7 @@ export function cppSealerReporter(logger: Logger): (state: PbftState) => void {
 interface DroppedPacket {
   readonly reason: string
   readonly from: NodeId
-  /** No honest sealer sends it, and it is the first such packet of this sealer at this height. */
+  /** Whether the packet is one that no honest sealer sends, and the first such packet of this sealer at this height. */
   readonly isNewFault: boolean
 }
 

@@ -69,7 +69,7 @@ export function beginHeight(running: Running, { head, txCountLimit }: ChainView)
   running.faulty.clear()
 }
 
-/** Each vote is then counted, dropped or kept again. */
+/** Puts the votes that waited for an execution back into the inbox. Each is then counted, dropped or kept again. */
 export function releaseEarlyVotes({ earlyVotes }: Running, inbox: Inbox): void {
   for (const incoming of earlyVotes.values()) inbox.push(incoming)
   earlyVotes.clear()

@@ -11,7 +11,7 @@ import { listOf, type Pieces } from '../wrapped.ts'
 
 export const CHECK_BYTES = 8
 
-/** Detects damage, not forgery, at a fraction of the cost of a hash. One changed word always changes it. */
+/** A fast checksum. It detects damage, not forgery, at a fraction of the cost of a hash. One changed word always changes it. */
 export function quickCheck(bytes: Uint8Array): Uint8Array {
   const words = new DataView(bytes.buffer, bytes.byteOffset, bytes.length)
   const { length } = bytes
@@ -30,7 +30,7 @@ export function quickCheck(bytes: Uint8Array): Uint8Array {
   return new Uint8Array(check.buffer)
 }
 
-/** `items` are already encoded. `checkOf` is the hash of the suite, or {@link quickCheck}. */
+/** Encodes a record and appends its checksum. `items` are already encoded. `checkOf` is the hash of the suite, or {@link quickCheck}. */
 export function sealRecord(items: Pieces, checkOf: (bytes: Uint8Array) => Uint8Array): Uint8Array {
   const record = concatBytes(...listOf(...items), new Uint8Array(CHECK_BYTES))
   const end = record.length - CHECK_BYTES
@@ -47,7 +47,7 @@ export function openRecord(
   suite: CryptoSuite,
   format: number,
 ): RlpList | undefined {
-  // Another type must not pass as a torn record, which would lose a vote.
+  // A value that is not bytes must not pass as a torn record, which would lose a vote.
   const bytes = bytesArgument(record, 'a record of votes')
   if (bytes.length <= CHECK_BYTES) return undefined
   const content = bytes.subarray(0, bytes.length - CHECK_BYTES)
@@ -80,11 +80,14 @@ export function newestOf<T extends { readonly sequence: number }>(
   return undefined
 }
 
-/** The header of the list, the format and the start of the sequence number. */
+/** The length of a record's head: the header of its list, the format and the start of the sequence number. */
 const HEAD_BYTES = 8
 const LONG_LIST = 0xf7
 
-/** Whether an unreadable record is no torn first one: it has its full length and a later number, or a changed bit in its head. */
+/**
+ * Whether an unreadable record is damaged, and not just the torn first record: it has its full length and a later number, or a changed bit
+ * in its head.
+ */
 function isDamaged(record: Uint8Array, decode: (bytes: Uint8Array) => unknown): boolean {
   const [first = 0] = record
   const start = 1 + Math.max(0, first - LONG_LIST)

@@ -114,7 +114,10 @@ export class Sealer {
     return this.#sealed(state, proposal)
   }
 
-  /** A rotation of rPBFT could change the leader, and a configured wait asks for the rhythm of 2.x. */
+  /**
+   * Tries to seal the next block before its parent is committed. Not with rPBFT, whose rotation could change the leader, nor with a
+   * configured wait, which asks for the rhythm of 2.x.
+   */
   #trySealEarly(state: PbftState): Sealing {
     const { executions, pool, rotation, clock } = this.#needs
     const { proposal } = state.round!
@@ -145,7 +148,7 @@ export class Sealer {
     return { type: 'sealed', proposal }
   }
 
-  /** `undefined` when the first transaction needs too much work or time. The pool then offers others. */
+  /** A proposal within the limit of work, or `undefined` when the first transaction needs too much work or time. The pool then offers others. */
   #withinWorkLimit(
     state: PbftState,
     transactions: readonly Transaction[],

@@ -15,6 +15,6 @@ export interface Standing {
 
 /** An engine of this package. */
 export interface BuiltInEngine extends ConsensusEngine {
-  /** `undefined` while the engine does not run. */
+  /** The engine's leader, view and promised block, or `undefined` while it does not run. */
   standing(): Standing | undefined
 }

@@ -12,7 +12,7 @@ export class SyncView {
     return this.#sync.isSyncing() || this.#sync.isFarBehind()
   }
 
-  /** Synchronisation delivers blocks up to this height. */
+  /** The height up to which synchronisation delivers the blocks. */
   deferUpTo(): number {
     const sync = this.#sync
     if (sync.isFarBehind()) return Infinity
@@ -20,8 +20,8 @@ export class SyncView {
   }
 
   /**
-   * The group has committed the next block with a result that differs from this node's. This node does not vote until a
-   * block of that height is added, because its votes would refer to another state.
+   * Whether the group has committed the next block with a result that differs from this node's. This node then does not vote until a block
+   * of that height is added, because its votes would refer to another state.
    */
   isHalted(): boolean {
     return this.#sync.difference() !== undefined

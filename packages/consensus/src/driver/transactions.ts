@@ -14,7 +14,7 @@ import type {
 import type { CompleteProposal } from '../pbft/proposal.ts'
 import type { PbftState } from '../pbft/state.ts'
 
-/** An invalid signature wastes at most the checks of its batch. */
+/** The number of signatures that are checked together. An invalid signature wastes at most the checks of its batch. */
 const SIGNATURE_BATCH = 64
 
 type Chain = Pick<BlockStore, 'head' | 'block'>
@@ -80,8 +80,9 @@ export function answerRequest(
 }
 
 /**
- * A quorum can commit a block before the request of a slower sealer arrives. Its transactions have then left all pools,
- * so without an answer that sealer would wait for synchronisation, and the group with it if it leads next.
+ * The block whose transactions a peer requests, also if it is committed. A quorum can commit a block before the request of a slower sealer
+ * arrives. Its transactions have then left all pools, so without an answer that sealer would wait for synchronisation, and the group with
+ * it if it leads next.
  */
 function requestedBlock(
   { round, lock, early }: PbftState,

@@ -20,7 +20,7 @@ export interface Passage {
 /** Sends packets to the other sealers. */
 export interface Spreading {
   readonly protocolId: number
-  /** Proposals arrive through other nodes, so a forwarded proposal is valid even when its author is connected. */
+  /** Whether proposals arrive through other nodes, so that a forwarded proposal is valid even when its author is connected. */
   readonly isRelayed: boolean
   send(to: NodeId, packetType: number, payload: Uint8Array): void
   /** Sends to one sealer over a direct connection only. */
@@ -44,7 +44,7 @@ export interface CommitteeRotation {
   isDue(): boolean
   /** Whether the last block changed the committee. */
   isCommitteeNew(): boolean
-  /** Transactions that this node adds at the start of its block when it leads. */
+  /** The rotation transaction that this node adds at the start of its block when it leads. */
   transaction(): Transaction
   /** Whether this is a rotation that a sealer has signed. */
   isOfSealer?(transaction: Transaction): boolean

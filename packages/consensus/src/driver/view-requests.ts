@@ -7,13 +7,13 @@ export class ViewRequests {
   /** Encoded messages by committed height and by the index of their author. */
   readonly #heights = new Map<number, Map<number, Uint8Array>>()
 
-  /** The signatures must be valid, and the request must be later than the last one of its author. */
+  /** Stores a sealer's view change. Its signatures must be valid, and it must be later than the last one of its author. */
   note(
     { height, index }: { readonly height: number; readonly index: number },
     data: Uint8Array,
   ): void {
     const requests = this.#heights.get(height) ?? new Map<number, Uint8Array>()
-    // The message is a view of a frame, which may be large.
+    // Copies the message, because it is a view of a network frame, which may be large.
     this.#heights.set(height, requests.set(index, new Uint8Array(data)))
   }
 

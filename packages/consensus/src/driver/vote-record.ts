@@ -23,7 +23,7 @@ const FORMAT = 1
 
 /** What a sealer writes to disk before it sends a vote, so that it keeps its word after a restart. */
 export interface VoteRecord {
-  /** Increases with every record. The highest readable one is valid. */
+  /** The number of this record, which increases with every write. The readable record with the highest number is valid. */
   readonly sequence: number
   readonly votes: DurableVotes
   /** The signed view changes that prove the view of the votes. */
@@ -65,7 +65,7 @@ export function lockWith<TProposal extends Proposal>(
   }
 }
 
-/** The bytes end with a checksum, so that a torn record is detected. */
+/** Encodes a record of votes. The bytes end with a checksum, so that a torn record is detected. */
 export function encodeVoteRecord(record: VoteRecord, suite: CryptoSuite): Uint8Array {
   const { height, view, signed, lock } = record.votes
   const { viewRequests = [] } = record
@@ -87,7 +87,7 @@ export function encodeVoteRecord(record: VoteRecord, suite: CryptoSuite): Uint8A
   )
 }
 
-/** `undefined` for a torn record. Throws `PROTOCOL_NEWER_DATA` for a record of a newer release. */
+/** Decodes a record of votes, or returns `undefined` for a torn one. Throws `PROTOCOL_NEWER_DATA` for a record of a newer release. */
 export function decodeVoteRecord(bytes: Uint8Array, suite: CryptoSuite): VoteRecord | undefined {
   const list = openRecord(bytes, suite, FORMAT)
   if (list === undefined) return undefined

@@ -13,7 +13,7 @@ export interface WorkLoopInit {
   /** Time of the next check without an event; `Infinity` for never. Called when no work is left. */
   readonly deadlineMs: () => number
   readonly onDeadline: () => void
-  /** The loop has ended permanently. */
+  /** Called when an error has ended the loop permanently. */
   readonly onFailure: (error: Error) => void
 }
 
@@ -49,7 +49,7 @@ export class WorkLoop {
     return this.#isBusy && !this.#isOn
   }
 
-  /** Waits for that work. Resolves to `false` if the loop was stopped again meanwhile. */
+  /** Waits for the work from before a stop. Resolves to `false` if the loop was stopped again meanwhile. */
   async mayRestart(): Promise<boolean> {
     const stops = this.#stops
     await this.#idle

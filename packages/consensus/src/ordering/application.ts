@@ -4,7 +4,7 @@ import { HostFailedError, InvalidOrdererError } from '../errors.ts'
 import type { MemberName, OrdererOptions, FormattedSnapshots } from './init.ts'
 import type { KeptCalls } from './kept-calls.ts'
 
-/** What `save` has returned, followed by the kept calls. */
+/** The state in a snapshot: the bytes that the program's `save` has returned, followed by the kept calls. */
 export interface SavedState {
   readonly data: Uint8Array
   readonly callsSize: number
@@ -15,7 +15,7 @@ export interface ApplicationInit {
   readonly init: OrdererOptions<MemberName, unknown>
   /** The number of the last batch. */
   readonly head: () => number
-  /** A promise of `deliver` was rejected. */
+  /** Called when a promise of the program's `deliver` is rejected. */
   readonly onFailure: (error: Error) => void
 }
 
@@ -35,7 +35,7 @@ export class Application {
     return this.#init.init.snapshots?.formats ?? [1]
   }
 
-  /** Whether the next value waits for an async `deliver`. Without snapshots, such a program may await `order` there. */
+  /** Whether the next value waits for an async `deliver`. Without snapshots it does not, so a program may await `order` inside `deliver`. */
   get isAwaited(): boolean {
     return this.#init.init.snapshots !== undefined
   }
@@ -64,7 +64,7 @@ export class Application {
     return { data: calls.length === 0 ? own : concatBytes(own, calls), callsSize: calls.length }
   }
 
-  /** The application may keep and change `data`. */
+  /** Gives a snapshot to the application, which may keep and change `data`. */
   async load(
     { data, callsSize }: SavedState,
     about: { position: number; format: number },

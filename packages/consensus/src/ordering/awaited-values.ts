@@ -3,7 +3,7 @@ import { OutcomeUnknownError, ReadFailedError, ValueRefusedError } from '../erro
 import type { OrderOptions } from './init.ts'
 import type { Timeouts } from './timeouts.ts'
 
-/** The timers of the platform run a longer delay at once. */
+/** The longest delay for a timer. The timers of the platform run a longer delay at once. */
 const DELAY_MAX_MS = 2 ** 31 - 1
 
 /** In place of a result: `deliver` was not called here, because the value came within a snapshot or repeats a key. */
@@ -89,7 +89,7 @@ export class AwaitedValues {
     })
   }
 
-  /** The same for work that changes nothing, so that no outcome is unknown. */
+  /** Like {@link wait}, for work that changes nothing, so that no outcome is unknown. */
   async waitToRead<T>(
     options: OrderOptions,
     begin: Begin,

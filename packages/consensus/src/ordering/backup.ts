@@ -19,7 +19,7 @@ import { firstState, LogFormat } from './log-state.ts'
 import type { Manifest } from './snapshot.ts'
 
 const TITLE = 'bcos-ts/orderer/backup'
-/** A backup of format 1 begins a log of format 2, and one of format 2 a log of format 3. */
+/** The newest format of a backup. A backup of format 1 begins a log of format 2, and one of format 2 a log of format 3. */
 const FORMAT = 2
 const HASH_BYTES = 32
 
@@ -42,7 +42,7 @@ export function encodeBackup(
   return concatBytes(list, keyring.suite.hash(list))
 }
 
-/** Throws `CONSENSUS_INVALID_ORDERER` and `PROTOCOL_NEWER_DATA`. */
+/** Decodes a backup into the first batch of a new log. Throws `CONSENSUS_INVALID_ORDERER` and `PROTOCOL_NEWER_DATA`. */
 export function originOf(backup: Uint8Array, context: Context): Origin {
   const bytes = copyOfArgument(backup, 'backup')
   const list = bytes.subarray(0, -HASH_BYTES)
@@ -53,7 +53,7 @@ export function originOf(backup: Uint8Array, context: Context): Origin {
     )
   const items = decodeList(list)
   if (items.number(1) > FORMAT) throw new NewerDataError('this backup', items.number(1), FORMAT)
-  // The signatures of the old log would be valid in the new one.
+  // The new log needs another id, or the signatures of the old log would be valid in it.
   if (equalBytes(items.bytes(2), context.logId))
     throw new InvalidOrdererError(
       'a backup begins a new log, so all members need a new name and an empty store',

@@ -8,7 +8,7 @@ import type { Links } from './links.ts'
 import type { MemberHistory } from './member-history.ts'
 import { OrdererMessage } from './messages.ts'
 
-/** A late answer is dropped while this number of ranges wait for the store. */
+/** The most ranges of batches that wait for the store. While this many wait, a late answer is dropped. */
 const RANGES_MAX = 2
 /** A source that answers is kept for this number of heartbeats, because a change of the source leaves the link idle. */
 const TURN_BEATS = 10
@@ -21,7 +21,7 @@ export interface BatchDownloadInit {
   readonly history: MemberHistory
   readonly historyCheck: HistoryCheck
   readonly background: Background
-  /** Whether a snapshot is on its way, or the application lags. */
+  /** Whether fetching must wait, because a snapshot is on its way or the application lags. */
   readonly isHeld: () => boolean
   /** Whether this member has a vote. Only then does its engine get batches. */
   readonly isVoter: () => boolean
@@ -35,7 +35,7 @@ interface Asked {
   readonly first: number
   readonly atBeat: number
   readonly isLost: () => boolean
-  /** Whether the range after this one is requested too. */
+  /** Whether the next range of batches is requested too. */
   hasSequel: boolean
 }
 
@@ -47,17 +47,17 @@ export class BatchDownload {
   readonly #init: BatchDownloadInit
   /** The last batch that each member claims to have. */
   readonly #heads = new Map<NodeId, number>()
-  /** The batches for each heartbeat in the last answer of a member, or 0 for none. The last entry is the newest. */
+  /** The speed of each member's last answer in batches per heartbeat, or 0 for no answer. The last entry is the newest. */
   readonly #speeds = new Map<NodeId, number>()
   readonly #stores = new SerialQueue()
   #ranges = 0
   #asked: Asked | undefined
   #beat = 0
-  /** The last source, and the heartbeat at which a better one may replace it. */
+  /** The member that was last asked for batches, and the heartbeat at which a better source may replace it. */
   #turn: { readonly source: NodeId; readonly untilBeat: number } | undefined
-  /** The highest of the heads at the last heartbeat. The engine has had time to reach it. */
+  /** The highest batch that any member claimed at the last heartbeat. The engine has had time to reach it. */
   #dueBatch = 0
-  /** Whether the last range has brought a batch, and no member has been level since. */
+  /** Whether this member is catching up: the last range has brought a batch, and no member has been level since. */
   #isCatchingUp = false
 
   constructor(init: BatchDownloadInit) {
@@ -85,7 +85,7 @@ export class BatchDownload {
     this.#ask(log.next)
   }
 
-  /** The records of consecutive batches. A late answer counts too. Throws a typed error for malformed bytes. */
+  /** Takes the records of consecutive batches from a member, also if they come late. Throws a typed error for malformed bytes. */
   onRange(records: readonly Uint8Array[], from: NodeId): void {
     const asked = this.#asked
     if (asked?.source === from) {
@@ -136,7 +136,7 @@ export class BatchDownload {
     return undefined
   }
 
-  /** A member that has failed before is asked only until a better one has the batch. */
+  /** Reviews whom this member asks for batches. A member that has failed before is asked only until a better one has the batch. */
   #reviewSource(): void {
     if (this.#asked === undefined) return
     const { source, isLost } = this.#asked
@@ -175,7 +175,7 @@ export class BatchDownload {
     this.#init.links.post([source], OrdererMessage.rangeRequest, encodeList([encodeInteger(first)]))
   }
 
-  /** The last source during its turn, if it answers. Otherwise the best one. */
+  /** The member to ask next: the last source during its turn, if it answers, and otherwise the best one. */
   #nextSource(first: number): NodeId | undefined {
     const sources = this.#sources(first)
     const { source = '', untilBeat = 0 } = this.#turn ?? {}
@@ -195,12 +195,12 @@ export class BatchDownload {
       )
   }
 
-  /** Every member gets a first chance. */
+  /** The measured speed of a member. One that was never asked counts as the fastest, so every member gets a first chance. */
   #speedOf(id: NodeId): number {
     return this.#speeds.get(id) ?? Number.MAX_SAFE_INTEGER
   }
 
-  /** Ends the wait for this member. */
+  /** Records the speed of a member, and ends the wait for its answer. */
   #rate(id: NodeId, speed: number): void {
     if (this.#asked?.source === id) this.#asked = undefined
     this.#speeds.delete(id)

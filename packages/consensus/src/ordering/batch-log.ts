@@ -55,7 +55,7 @@ export interface BatchLogInit {
 export class BatchLog {
   readonly #init: BatchLogInit
   readonly #context: Context
-  /** The engine and a peer may bring the same batch at once. */
+  /** Runs the writes one after the other, because the engine and a peer may bring the same batch at once. */
   readonly #writes = new SerialQueue()
   #last: ProvenBatch
   #state: LogState
@@ -92,7 +92,7 @@ export class BatchLog {
     return this.#context.store.get(`${BATCH_PREFIX}${number}`)
   }
 
-  /** `undefined` for a batch that this member does not have. Throws a typed error for a damaged record. */
+  /** The hash of a stored batch, or `undefined` if this member does not have it. Throws a typed error for a damaged record. */
   hashOf(number: number): Uint8Array | undefined {
     if (number === this.head) return this.#last.hash
     if (number === this.head - 1) return this.#last.block.header.parentHash
@@ -146,7 +146,10 @@ export class BatchLog {
       : undefined
   }
 
-  /** A committed batch may have another parent: the same members can commit one in a log of another name. */
+  /**
+   * Whether the batch has this log's last batch as its parent. A committed batch may have another: the same members can commit one in a log
+   * of another name.
+   */
   isContinuedBy({ block }: ProvenBatch): boolean {
     return equalBytes(block.header.parentHash, this.#last.hash)
   }

@@ -25,9 +25,9 @@ import { NO_SIGNATURE } from './keyring.ts'
 
 export const VALUE_BYTES_MAX: number = 1 << 20
 export const KEY_BYTES_MAX = 8192
-/** Less than {@link OVERHEAD_BYTES}, so the cost of a value covers its key. */
+/** The longest idempotency key. It is less than {@link OVERHEAD_BYTES}, so the cost of a value covers its key. */
 export const IDEMPOTENCY_KEY_BYTES_MAX = 256
-/** More than a waiting value needs beside its own bytes, in its encoding and in memory. */
+/** The cost of a waiting value beside its own bytes. It is more than the value needs, in its encoding and in memory. */
 export const OVERHEAD_BYTES = 512
 /** The limit for the {@link costOf} of the waiting values of one member. */
 export const MEMBER_BYTES_MAX: number = 32 << 20
@@ -36,7 +36,7 @@ export const BUNDLE_BYTES_MAX: number = 3.5 * VALUE_BYTES_MAX
 const BUNDLE_ITEMS_MAX = BUNDLE_BYTES_MAX / OVERHEAD_BYTES
 
 const ZEROS = { gasPrice: 0n, gas: 0n, value: 0n, chainId: 0n, groupId: 0n, extraData: EMPTY_BYTES }
-/** The block limit of a transaction tells its kind. That of a plain value is 0. */
+/** The block limit that marks a transaction as a bundle. That of a plain value is 0. */
 const BUNDLE_BLOCK_LIMIT = 1n
 
 export const costOf = (bytes: Uint8Array): number => bytes.length + OVERHEAD_BYTES
@@ -56,7 +56,10 @@ export interface Metadata {
   readonly snapshotFormat: number
   /** The idempotency key of each value. An empty or missing one is none. */
   readonly keys: readonly Uint8Array[]
-  /** Only a bundle of format 3 has it. A member that knows only format 2 cannot read such a bundle. */
+  /**
+   * How long the present round has lasted at the author. Only a bundle of format 3 has this report, and a member that knows only format 2
+   * cannot read such a bundle.
+   */
   readonly report: RoundReport | undefined
 }
 
@@ -66,7 +69,7 @@ export interface BundleContent {
   readonly author: NodeId
   readonly sequence: number
   readonly values: readonly Uint8Array[]
-  /** In the forms of `member-votes.ts`. */
+  /** The author's votes on members, in the encodings of `member-votes.ts`. */
   readonly votes: readonly Uint8Array[]
   readonly metadata: Metadata | undefined
 }
@@ -88,7 +91,7 @@ export class Bundles {
     this.#context = context
   }
 
-  /** The nonce distinguishes the bundle from an equal one that this member made before it lost its store. */
+  /** Encodes and signs a bundle. The nonce distinguishes it from an equal one that this member made before it lost its store. */
   sign(
     { author, sequence, values, votes, metadata }: BundleContent,
     nonce: Uint8Array,
@@ -105,7 +108,7 @@ export class Bundles {
     return this.#transactionOf(encodeList([content, encodeBytes(signature)]))
   }
 
-  /** Decodes once, and does not check the signature. Throws a typed error for malformed bytes. */
+  /** The bundle in a transaction. Decodes it only once, and does not check the signature. Throws a typed error for malformed bytes. */
   read(transaction: Transaction): Bundle {
     const known = this.#decoded.get(transaction)
     if (known !== undefined) return known

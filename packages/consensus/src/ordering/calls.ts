@@ -53,7 +53,10 @@ export async function call(
   )
 }
 
-/** An object of the state could change before the caller sees it, and would then differ from the result of a retry. */
+/**
+ * A copy of a result of `deliver`. An object of the state could change before the caller sees it, and would then differ from the result of
+ * a retry.
+ */
 function copyOf(result: unknown): unknown {
   if (typeof result !== 'object') return result
   const bytes = encodeResult(result)

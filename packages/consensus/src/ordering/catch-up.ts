@@ -36,7 +36,7 @@ export interface CatchUpInit {
  */
 export class CatchUp {
   readonly #init: CatchUpInit
-  /** The batch after the last range that each member has got. */
+  /** For each member, the batch after the last range of batches that it has got from this one. */
   readonly #sequels = new Map<NodeId, number>()
 
   constructor(init: CatchUpInit) {

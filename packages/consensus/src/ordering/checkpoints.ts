@@ -28,7 +28,7 @@ const WEIGHT_MIN: number = 16 << 20
 const WEIGHT_FOR_A_BYTE = 4
 /** The number of consecutive snapshots without a quorum that causes a warning. */
 const UNSIGNED_MAX = 8
-/** The number of votes of each member that wait for a slower application here. */
+/** The most snapshot votes of one member that are kept until the slower application here reaches their batches. */
 const EARLY_VOTES_MAX = 256
 const SIGNATURE_BYTES_MAX = 1 << 16
 
@@ -59,9 +59,9 @@ export interface CheckpointsInit {
 /** Decides after which batches a snapshot is taken, and collects the signatures of a quorum for it. */
 export class Checkpoints {
   readonly #init: CheckpointsInit
-  /** The last votes of each member, by batch. This member may not have reached those batches. */
+  /** The last snapshot votes of each member, by batch. This member may not have reached those batches. */
   readonly #early = new Map<NodeId, Map<number, Vote>>()
-  /** The newest snapshot, and before it one that waits for members whose applications are slower. */
+  /** The snapshots that wait for a quorum: the newest, and before it one that waits for members whose applications are slower. */
   #candidates: readonly Candidate[] = []
   #lastSize = 0
   #unsigned = 0
@@ -70,7 +70,10 @@ export class Checkpoints {
     this.#init = init
   }
 
-  /** The default intervals are powers of two, so members that disagree about the last size still share some batches. */
+  /**
+   * Whether a snapshot is due after a batch. The default intervals are powers of two, so members that disagree about the last size still
+   * share some batches.
+   */
   isDue(before: LogState, after: LogState): boolean {
     const { every } = this.#init
     const weight = Math.max(WEIGHT_MIN, WEIGHT_FOR_A_BYTE * this.#lastSize)
@@ -104,7 +107,7 @@ export class Checkpoints {
     for (const [id, votes] of this.#early) if (votes.has(batch)) this.#count(id, votes.get(batch)!)
   }
 
-  /** A loaded snapshot replaces any earlier one of this member. */
+  /** Notes a loaded snapshot, which replaces any earlier one of this member. */
   onLoaded({ size }: Manifest): void {
     this.#candidates = []
     this.#lastSize = size
@@ -121,7 +124,7 @@ export class Checkpoints {
     }
   }
 
-  /** Returns the batch of the vote. Throws a typed error for malformed bytes. */
+  /** Counts a member's vote for a snapshot, and returns the batch of that snapshot. Throws a typed error for malformed bytes. */
   onVote(payload: Uint8Array, from: NodeId): number {
     const items = decodeList(payload, 3)
     const vote = { batch: items.number(0), hash: items.fixed(1, 32), signature: items.bytes(2) }
@@ -132,7 +135,10 @@ export class Checkpoints {
     return vote.batch
   }
 
-  /** The signatures of a quorum count as votes. Fewer may be old ones, from before the program was repaired. */
+  /**
+   * Counts the signatures in a snapshot's certificate as votes, if they are a quorum. Fewer may be old ones, from before the program was
+   * repaired.
+   */
   onCertificate(certificate: SignedManifest): void {
     const { header, hash } = certificate
     const manifest = this.#candidateAt(header.number)?.manifest

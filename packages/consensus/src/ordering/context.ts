@@ -44,7 +44,7 @@ export interface Context {
   readonly warnOnce: (problem: string, detail?: string) => void
 }
 
-/** Throws `CONSENSUS_INVALID_ORDERER` and `COMMON_INVALID_ARGUMENT`. */
+/** Checks the options of a member, and builds its context. Throws `CONSENSUS_INVALID_ORDERER` and `COMMON_INVALID_ARGUMENT`. */
 export function contextOf(init: OrdererOptions<MemberName, unknown>): Context {
   checkOptions(init)
   const { protocol: protocolName = 'pbft' } = init
@@ -84,7 +84,7 @@ export function contextOf(init: OrdererOptions<MemberName, unknown>): Context {
   }
 }
 
-/** A Buffer stays a Buffer, because `verify` gets the key back. */
+/** Copies a public key. A Buffer stays a Buffer, because the program's `verify` gets the key back. */
 function copyKey(key: Uint8Array): Uint8Array {
   return Uint8Array.prototype.slice.call(bytesArgument(key, 'the key of a member'))
 }

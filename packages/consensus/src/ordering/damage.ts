@@ -7,7 +7,7 @@ import { NewerDataError } from '@bcos-ts/protocol/internal'
 import { StoreDamagedError } from '../errors.ts'
 import type { Context } from './context.ts'
 
-/** The number of keys after a missing one that show a gap. */
+/** How many keys after a missing record are searched for a later record, which would show a gap. */
 const GAP_MAX = 32
 
 /** The result of `decode` for the record with this key. Throws `CONSENSUS_STORE_DAMAGED` if there is none. */

@@ -49,7 +49,7 @@ export interface DeliveryInit {
 export class Delivery {
   /** The number of values that the state of the application contains. */
   position = 0
-  /** The format of snapshots that the group has agreed on after these values. */
+  /** The format of snapshots that the group has agreed on, as of the values delivered so far. */
   snapshotFormat = 1
   /** Set when the stored snapshot is damaged. Nothing is delivered until another one is loaded. */
   lacksState = false
@@ -71,7 +71,7 @@ export class Delivery {
     return this.#bytes >= BACKLOG_BYTES_MAX
   }
 
-  /** `callers` has an item for each submission of the batch. */
+  /** Queues a batch for delivery. `callers` has an item for each submission of the batch. */
   addBatch(batch: AppliedBatch, callers: readonly Callers[]): void {
     let bytes = BATCH_BYTES
     for (const { values } of batch.submissions) for (const value of values) bytes += costOf(value)
@@ -161,7 +161,7 @@ export class Delivery {
       const deliver = isNew ? this.#delivererOf(submission, batch) : () => NO_RESULT
       for (let i = 0; i < values.length; i++) {
         let result = deliver(i, position)
-        // The result of a call with a key belongs to the state.
+        // The result of a call with an idempotency key is always awaited, because it belongs to the state.
         if (result instanceof Promise && (application.isAwaited || metadata?.keys[i]?.length))
           result = await result
         if (isNew) this.position = position + 1

@@ -12,7 +12,7 @@ import type { ValuePool } from './value-pool.ts'
 
 const BATCH_MS = 50
 
-/** A member catches up beside the engine, which never has to wait for that. */
+/** A synchronisation that is never behind: a member catches up beside the engine, which never has to wait for that. */
 const IN_SYNC: PbftHost['sync'] = {
   isSyncing: () => false,
   isFarBehind: () => false,
@@ -46,7 +46,7 @@ export const LOST_VOTES =
 export const isAbstaining = (engine: ConsensusEngine): boolean =>
   engine.status().votesAfterBlock !== undefined
 
-/** The PBFT or Raft of a node, with the log as its chain. */
+/** Creates the PBFT or Raft engine of an orderer. It is the engine of a node, with the log as its chain. */
 export function createEngine(
   init: OrdererOptions<MemberName, unknown>,
   parts: EngineParts,
@@ -59,7 +59,7 @@ export function createEngine(
     keys: NO_KEYS,
     suite: context.keyring.suite,
     clock: context.clock,
-    // The timestamp of a batch is then its number, and no clocks have to agree.
+    // With this clock the timestamp of a batch is its number, and no clocks have to agree.
     blockClock: { nowMs: () => 0 },
     random: context.random,
     timers: context.timers,
@@ -72,7 +72,7 @@ export function createEngine(
         return { sealers, workingSealers: sealers, sealersInRowOrder: sealers, observers: [] }
       },
       systemConfig: () => undefined,
-      // The engine asks only for the last one.
+      // The engine asks only for the last batch.
       block: (number) => (number === log.head ? log.last.block : undefined),
       commitProof: () => log.last.proof,
       commit: ({ block, hash }, _, proof) => parts.commit({ block, hash, proof }),

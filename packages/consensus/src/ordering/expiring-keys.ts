@@ -14,20 +14,20 @@ const TIME_MAX = 2 ** (8 * TIME_BYTES) - 1
 
 /** The calls that one member has submitted. */
 interface Author {
-  /** Its clock in its last bundle with keys. */
+  /** The clock of this member in its last bundle with keys. */
   clockMs: number
-  /** The sum of the forward steps of that clock. */
+  /** The sum of the forward steps of this member's clock. */
   elapsedMs: number
   bytes: number
-  /** By key, oldest first: the time of expiry, followed by the record of the call. */
+  /** The calls by idempotency key, oldest first. Each value is the time of expiry, followed by the record of the call. */
   readonly records: Map<ByteText, ByteText>
 }
 
 export class ExpiringKeys {
-  /** By public key, which also names a member of the log that a backup is from. */
+  /** The authors of calls by public key, which also names a member of the log that a backup is from. */
   readonly #authors = new Map<ByteText, Author>()
 
-  /** `table` is a result of {@link encode}. */
+  /** Starts empty, or with the keys in `table`, which is a result of {@link encode}. */
   constructor(table?: RlpList) {
     for (const row of table === undefined ? [] : rowsOf(table)) {
       const times = { clockMs: row.number(1), elapsedMs: row.number(2) }
@@ -52,7 +52,7 @@ export class ExpiringKeys {
       for (const [key, record] of records) yield { author, key, record: record.slice(TIME_BYTES) }
   }
 
-  /** Forgets the keys that have expired at the time of a bundle. Call it before the other methods get its author. */
+  /** Forgets the keys that have expired at the time of a bundle. Call it before passing the bundle's author to any other method. */
   advance(name: ByteText, clockMs: number, voters: readonly ByteText[]): void {
     const author = this.#authors.get(name) ?? {
       clockMs,
@@ -71,7 +71,7 @@ export class ExpiringKeys {
     }
   }
 
-  /** The part of its room that the calls of an author fill. */
+  /** The fraction of an author's memory limit that its calls fill. */
   fillOf(author: ByteText): number {
     return (this.#authors.get(author)?.bytes ?? 0) / RESULTS_BYTES_MAX
   }
@@ -82,7 +82,7 @@ export class ExpiringKeys {
     add(author, call.key, [textOfNumber(expiryMs, TIME_BYTES), call.record].join(''))
   }
 
-  /** `[[public key, clock, elapsed time, calls], …]`, or no bytes without an author. */
+  /** Encodes the keys as `[[public key, clock, elapsed time, calls], …]`, or as no bytes without an author. */
   encode(): Uint8Array {
     if (this.#authors.size === 0) return EMPTY_BYTES
     const rows = [...this.#authors].map(([name, { clockMs, elapsedMs, records }]) => {

@@ -1,19 +1,19 @@
-/** Two of a billion keys have the same fingerprint with a probability below 10^-11. */
+/** The length of the fingerprint of an idempotency key. Two of a billion keys have the same one with a probability below 10^-11. */
 export const FINGERPRINT_BYTES = 12
 const WORDS = FINGERPRINT_BYTES / 4
 const FIRST_CAPACITY = 4
 
-/** A set that only grows, in two flat arrays. It needs 20 to 40 bytes of memory for a fingerprint. */
+/** A set of fingerprints that only grows, in two flat arrays. It needs 20 to 40 bytes of memory for a fingerprint. */
 export class FingerprintSet {
   size = 0
-  /** Each process has its own, so that nobody can choose keys that meet in one slot. */
+  /** The salt of the hash table. Each process has its own, so that nobody can choose keys that meet in one slot. */
   readonly #salt: number
   /** The fingerprints in the order of their arrival. */
   #entries = new DataView(new ArrayBuffer(0))
   /** A hash table with linear probing. A slot has 0, or the index of an entry plus 1. */
   #slots = new Uint32Array(0)
 
-  /** `bytes` is a result of {@link encode}. */
+  /** Starts empty, or with the fingerprints in `bytes`, which is a result of {@link encode}. */
   constructor(salt: number, bytes: Uint8Array = new Uint8Array()) {
     this.#salt = salt
     this.size = Math.floor(bytes.length / FINGERPRINT_BYTES)
@@ -34,7 +34,7 @@ export class FingerprintSet {
     if (2 * this.size === this.#slots.length) this.#rebuild(this.encode())
   }
 
-  /** The same bytes at every member. They are a view of this set. */
+  /** The fingerprints as bytes, which are the same at every member. They are a view of this set, not a copy. */
   encode(): Uint8Array {
     return new Uint8Array(this.#entries.buffer, 0, this.size * FINGERPRINT_BYTES)
   }

@@ -20,7 +20,7 @@ const KEPT_BEATS = 60_000 / HEARTBEAT_MS
 const COMPLETE_MAX = 64
 
 interface Kept {
-  /** At a receiver, a fragment that has not arrived is `undefined`. */
+  /** The fragments of the message. At a receiver, one that has not arrived is `undefined`. */
   readonly fragments: (Uint8Array | undefined)[]
   /** Heartbeats since the last fragment. */
   idleBeats: number

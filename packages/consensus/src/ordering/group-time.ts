@@ -17,17 +17,17 @@ export interface VoterTime {
   readonly roundMs: number
 }
 
-/** Of an even number of values, the lower of the two in the middle. */
+/** The median. Of an even number of values, it is the lower of the two in the middle. */
 const medianOf = (values: readonly number[]): number =>
   values.toSorted((a, b) => b - a)[values.length >> 1] ?? 0
 
 export class GroupTime {
   round = 0
   elapsedMs = 0
-  /** By public key. */
+  /** The last report of each voter, by public key. */
   readonly #reports = new Map<ByteText, VoterTime>()
 
-  /** `table` is a result of {@link encode}. */
+  /** Starts without reports, or with the state in `table`, which is a result of {@link encode}. */
   constructor(table?: RlpList) {
     if (table === undefined) return
     this.round = table.number(0)
@@ -46,7 +46,7 @@ export class GroupTime {
     return medianOf(voters.map((voter) => this.reportOf(voter).clockMs))
   }
 
-  /** The length of another round than the present one does not count. */
+  /** Records a voter's clock and the length of its round. The length of another round than the present one does not count. */
   note(voter: ByteText, clockMs: number, { round, lengthMs }: RoundReport): void {
     const roundMs = Math.max(this.reportOf(voter).roundMs, round === this.round ? lengthMs : 0)
     this.#reports.set(voter, { clockMs, roundMs })
@@ -65,7 +65,7 @@ export class GroupTime {
     return true
   }
 
-  /** `[round, elapsed time, [[public key, clock, length of the round], …]]` */
+  /** Encodes the group's time as `[round, elapsed time, [[public key, clock, length of the round], …]]`. */
   encode(): Uint8Array {
     const rows = [...this.#reports].map(([voter, { clockMs, roundMs }]) =>
       encodeList([encodeText(voter), ...[clockMs, roundMs].map(encodeInteger)]),

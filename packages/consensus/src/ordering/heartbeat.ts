@@ -12,14 +12,14 @@ const ITEMS_MAX = 32
 export interface Heartbeat {
   /** The first batch that the sender needs, or 0 while it needs a snapshot. */
   readonly next: number
-  /** The number of changes of the members that it knows. */
+  /** The number of changes of the members that the sender knows. */
   readonly changes: number
-  /** The batch of the snapshot that it fetches, or 0. */
+  /** The batch of the snapshot that the sender fetches, or 0. */
   readonly downloading: number
   /** The number and the hash of the last batch of the sender. */
   readonly head: number
   readonly headHash: Uint8Array
-  /** The sender has seen that the receiver has other batches than it has. */
+  /** Whether the sender has seen that the receiver's batches differ from its own. */
   readonly seesOtherHistory: boolean
   /** The newest format of a log that the sender can read. */
   readonly logFormat: number
@@ -35,7 +35,7 @@ export function encodeHeartbeat(beat: Heartbeat): Uint8Array {
   return encodeList([...numbers.map(encodeInteger), encodeBytes(beat.headHash), ...later])
 }
 
-/** Throws a typed error for malformed bytes. */
+/** Decodes a heartbeat. Throws a typed error for malformed bytes. */
 export function decodeHeartbeat(payload: Uint8Array): Heartbeat {
   const items = decodeList(payload, ITEMS_MAX)
   return {

@@ -15,7 +15,7 @@ export class HistoryCheck {
   readonly #context: Context
   readonly #log: BatchLog
   readonly #links: Links
-  /** Those whose difference this member has seen, and those who say that they have seen one. */
+  /** The members whose other history this member has seen, and the members that say that they have seen such a difference. */
   readonly #seen = new Set<NodeId>()
   readonly #told = new Set<NodeId>()
   /** The hash of the batch at the head of each member, because the store is slow to give it. */
@@ -40,7 +40,7 @@ export class HistoryCheck {
     return this.#seen.has(id)
   }
 
-  /** The member has sent a committed batch that does not continue the log. */
+  /** Notes that a member has sent a committed batch that does not continue this log. */
   noteOtherParent(id: NodeId): void {
     this.#seen.add(id)
   }
@@ -53,7 +53,7 @@ export class HistoryCheck {
     this.#told[seesOtherHistory ? 'add' : 'delete'](from)
   }
 
-  /** Throws `CONSENSUS_HISTORY_DIFFERS`, after a time in which the members that agree can connect. */
+  /** Throws `CONSENSUS_HISTORY_DIFFERS` when this member stays outvoted, after a time in which the members that agree with it can connect. */
   onHeartbeat(): void {
     const { protocol, keyring, self, warnOnce } = this.#context
     const members = [...this.#log.state.members.keys()]

@@ -12,7 +12,7 @@ export interface OrdererStore {
 
 /** The state of the application as bytes. No value is delivered while one of the two functions runs. */
 export interface OrdererSnapshots {
-  /** The whole state. All members must return the same bytes after the same values, because a quorum signs them. */
+  /** Returns the whole state of the application. All members must return the same bytes after the same values, because a quorum signs them. */
   save(): Uint8Array | Promise<Uint8Array>
   /** Replaces the whole state by one that `save` has returned, at this member or another. */
   load(snapshot: Uint8Array): void | Promise<void>
@@ -25,7 +25,7 @@ export interface OrdererSnapshots {
 
 /** Snapshots whose format can change. */
 export interface FormattedSnapshots extends Pick<OrdererSnapshots, 'every'> {
-  /** The whole state. All members must return the same bytes after the same values, because a quorum signs them. */
+  /** Returns the whole state of the application. All members must return the same bytes after the same values, because a quorum signs them. */
   save(format: number): Uint8Array | Promise<Uint8Array>
   /** Replaces the whole state by one that `save` has returned, at this member or another. */
   load(
@@ -71,13 +71,16 @@ export interface OrdererInit<TMember extends MemberName = number> {
    * @default 'pbft'
    */
   readonly protocol?: 'pbft' | 'raft'
-  /** Logs with the same members need different names, or the votes of one are valid in the other. They can then share a transport. @default '' */
+  /**
+   * The name of the log. Logs with the same members need different names, or the votes of one are valid in the other. They can then share a
+   * transport. @default ''
+   */
   readonly name?: string
   /** A cryptographic hash of 32 bytes. */
   hash(bytes: Uint8Array): Uint8Array
   /** Signs 32 bytes with the key of this member. The key must sign nothing that others can choose. */
   sign(digest: Uint8Array): Uint8Array
-  /** An exception counts as `false`. */
+  /** Whether the signature of the digest is valid for this public key. An exception counts as `false`. */
   verify(signature: Uint8Array, digest: Uint8Array, publicKey: Uint8Array): boolean
   /**
    * Sends bytes for {@link Orderer.receive} of another member. They may be lost, repeated or late. An exception counts as a loss.
@@ -112,7 +115,7 @@ export interface OrdererInit<TMember extends MemberName = number> {
   readonly timers?: Timers
   readonly random?: RandomSource
   readonly logger?: Logger
-  /** The store or the application has failed, and this member has stopped permanently. @default an unhandled rejection */
+  /** Called when the store or the application has failed, and this member has stopped permanently. @default an unhandled rejection */
   onFailure?(error: Error): void
 }
 
@@ -145,9 +148,9 @@ export interface Orderer<TMember extends MemberName = number> extends Startable 
 
 /** When `order` stops waiting. */
 export interface OrderOptions {
-  /** `Infinity`: never. @default 30_000 */
+  /** How long the call waits. `Infinity` means no limit. @default 30_000 */
   readonly timeoutMs?: number
-  /** An `AbortSignal`. */
+  /** An `AbortSignal` that ends the wait. */
   readonly signal?: {
     readonly aborted: boolean
     readonly reason?: unknown

@@ -15,7 +15,7 @@ import { LogFormat } from './log-state.ts'
 import { encodeResult } from './results.ts'
 import { DEADLINE_PREFIX, type Key, keyOf, KEYS_MAX, UsedKeys } from './used-keys.ts'
 
-/** The record of a call has this many bytes of the hash of its value, followed by its result. */
+/** The record of a call begins with this many bytes of the hash of its value, which its result follows. */
 const HASH_BYTES = 16
 
 const FULL_IN_FORMAT_2 = new Refusal(
@@ -34,13 +34,16 @@ export interface KeptCall {
   readonly result: Uint8Array
 }
 
-/** `used`: a call with the key has taken effect, and its record is gone. `expired`: none takes effect any more. */
+/**
+ * What is known of an idempotency key. `used`: a call with the key has taken effect, and its record is gone. `expired`: none takes effect
+ * any more.
+ */
 export type Finding = KeptCall | 'used' | 'expired'
 
 /** Calls `deliver` unless the key forbids that. Returns its result, `NO_RESULT` or a `Refusal`. */
 export type Admit = (key: Uint8Array, value: Uint8Array, deliver: () => unknown) => unknown
 
-/** The room of each member. */
+/** The limits for the idempotency keys and the kept results of each member. */
 export interface Room {
   readonly keysMax: number
   readonly resultBytesMax: number
@@ -71,7 +74,7 @@ export class KeptCalls {
     this.#room = room
   }
 
-  /** `undefined` until the log has format 3. */
+  /** The time on which the members agree, or `undefined` until the log has format 3. */
   get time(): GroupTime | undefined {
     return this.#tables instanceof ExpiringKeys ? undefined : this.#tables.time
   }
@@ -82,7 +85,7 @@ export class KeptCalls {
     return tables instanceof ExpiringKeys ? tables.clockOf(bytesToText(publicKey)) : undefined
   }
 
-  /** The part of its room that the keys of this author fill, without those that have a deadline. */
+  /** The fraction of an author's limit that its idempotency keys fill, without those that have a deadline. */
   fillOf(publicKey: Uint8Array): number {
     const tables = this.#tables
     return (tables instanceof ExpiringKeys ? tables : tables.used).fillOf(bytesToText(publicKey))
@@ -127,7 +130,7 @@ export class KeptCalls {
     }
   }
 
-  /** Format 3 is `[3, time, used keys, results]`. */
+  /** Encodes all kept calls. Format 3 is `[3, time, used keys, results]`. */
   encode(): Uint8Array {
     const tables = this.#tables
     if (tables instanceof ExpiringKeys) return tables.encode()
@@ -187,7 +190,7 @@ export class KeptCalls {
   }
 }
 
-/** Members are named by their public keys. */
+/** The author, the voters and the metadata of a bundle. Members are named by their public keys. */
 interface BundleTerms {
   readonly author: ByteText
   readonly voters: readonly ByteText[]

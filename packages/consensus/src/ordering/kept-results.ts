@@ -3,11 +3,14 @@ import { encodeInteger, encodeList, type RlpList } from '@bcos-ts/protocol/inter
 import { encodeRecords, encodeText, recordsIn, rowsOf } from './rows.ts'
 import { KEEP_MS_MAX } from './timeouts.ts'
 
-/** The limit for the calls of one member. */
+/** The memory limit for the kept calls of one member. */
 export const RESULTS_BYTES_MAX: number = 256 << 20
 /** The memory that a call needs beside its key and its record. */
 const CALL_BYTES = 160
-/** A full room is emptied down to this part, because a `Map` is slow to find its first entry after many deletions. */
+/**
+ * The fraction of a member's memory limit that stays filled when old results are dropped. Many go at once, because a `Map` is slow to find
+ * its first entry after many deletions.
+ */
 const PART_KEPT = 15 / 16
 
 export const sizeOf = (key: ByteText, record: ByteText): number =>
@@ -17,21 +20,21 @@ export const sizeOf = (key: ByteText, record: ByteText): number =>
 interface Author {
   keepMs: number
   bytes: number
-  /** The number of its calls, also of the dropped ones. */
+  /** The number of this member's calls, also of the dropped ones. */
   count: number
-  /** That number at the end of each round that has added calls, with the elapsed time then. Oldest first. */
+  /** The number of calls at the end of each round that has added some, with the elapsed time then. Oldest first. */
   rounds: { readonly count: number; readonly elapsedMs: number }[]
-  /** By key, oldest first. */
+  /** The records of the calls by idempotency key, oldest first. */
   readonly records: Map<ByteText, ByteText>
 }
 
 /** The records of recent calls, from which a retry gets its result. Dropping a record does not free its key. */
 export class KeptResults {
   readonly #bytesMax: number
-  /** By public key. */
+  /** The calls of each member, by public key. */
   readonly #authors = new Map<ByteText, Author>()
 
-  /** `table` is a result of {@link encode}. */
+  /** Starts empty, or with the records in `table`, which is a result of {@link encode}. */
   constructor(bytesMax: number, table?: RlpList) {
     this.#bytesMax = bytesMax
     for (const row of table === undefined ? [] : rowsOf(table)) {
@@ -52,12 +55,12 @@ export class KeptResults {
     return undefined
   }
 
-  /** The time applies to all records of the author. */
+  /** Sets how long the records of an author are kept. The time applies to all of them. */
   keepFor(author: ByteText, keepMs: number): void {
     this.#authorOf(author).keepMs = Math.min(keepMs, KEEP_MS_MAX)
   }
 
-  /** A record that exceeds the room of its author displaces the oldest ones of that author. */
+  /** Keeps the record of a call. If it exceeds the memory limit of its author, it displaces the oldest ones of that author. */
   add(name: ByteText, key: ByteText, record: ByteText): void {
     const author = this.#authorOf(name)
     author.records.set(key, record)
@@ -79,7 +82,7 @@ export class KeptResults {
     }
   }
 
-  /** `[[public key, time to keep, number of calls, [[number of calls, elapsed time], …], calls], …]` */
+  /** Encodes the records as `[[public key, time to keep, number of calls, [[number of calls, elapsed time], …], calls], …]`. */
   encode(): Uint8Array {
     const rows = [...this.#authors].map(([name, { keepMs, count, rounds, records }]) => {
       const ends = rounds.map((one) => encodeList([one.count, one.elapsedMs].map(encodeInteger)))

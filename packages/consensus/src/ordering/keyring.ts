@@ -16,7 +16,7 @@ import type { MemberName, OrdererOptions } from './init.ts'
 
 /** The signature of the transactions that contain values. */
 export const NO_SIGNATURE: Uint8Array = new Uint8Array(65)
-/** The user's function signs, so the engine has no key. */
+/** An empty key pair for the engine, which needs none because the user's function signs. */
 export const NO_KEYS: KeyPair = { secretKey: EMPTY_BYTES, publicKey: EMPTY_BYTES }
 
 type Scheme = Pick<OrdererOptions<MemberName, unknown>, 'hash' | 'sign' | 'verify'>
@@ -24,7 +24,7 @@ type Scheme = Pick<OrdererOptions<MemberName, unknown>, 'hash' | 'sign' | 'verif
 export interface KnownMember {
   readonly id: NodeId
   readonly key: Uint8Array
-  /** Founders come first, then the others in the order in which they were first added. */
+  /** The number of the member. Founders come first, then the others in the order in which they were first added. */
   readonly position: number
 }
 
@@ -58,7 +58,7 @@ export class Keyring {
     )
   }
 
-  /** Node ids have 64 bytes and keys have any length. The id of a founder is its position, and any other is a hash. */
+  /** The node id, 64 bytes, for a public key of any length. The id of a founder is its position, and any other is a hash. */
   idOf(key: Uint8Array): NodeId {
     return this.find(key)?.id ?? toHex(this.suite.hash(key)).padStart(128, 'f')
   }
@@ -80,7 +80,7 @@ export class Keyring {
     return this.#insert(copy, this.idOf(key)).id
   }
 
-  /** The purpose keeps a signature for one kind of statement from counting as another. */
+  /** The digest that a member signs. The purpose keeps a signature for one kind of statement from counting as another. */
   digest(purpose: 'bundle' | 'members' | 'snapshot', ...parts: Uint8Array[]): Uint8Array {
     return this.suite.hash(concatBytes(utf8(`bcos-ts/orderer/${purpose}`), ...parts))
   }

@@ -22,7 +22,7 @@ interface LinkChange {
 interface Link {
   readonly assembler: Assembler
   silentBeats: number
-  /** The last ping that it has answered, and the last one before this member requested fragments. */
+  /** The last ping that the other member has answered, and the last ping before this member requested fragments. */
   pong: number
   pingBeforeRequest: number
 }
@@ -38,7 +38,7 @@ export class Links {
   readonly #transport: Transport
   readonly #context: Context
   readonly #links = new Map<NodeId, Link>()
-  /** Those for whom the transport has refused the last message. */
+  /** The members for which the transport has refused the last message. */
   readonly #congested = new Set<NodeId>()
   readonly #splitter: Splitter
   readonly #transfers: TransferWait
@@ -79,15 +79,15 @@ export class Links {
     else this.#congested.add(id)
   }
 
-  /** Whether the transport takes data that can wait. After a refusal, a short message finds that out. */
+  /** Whether the transport takes data for this member that can wait. After a refusal, a ping finds that out. */
   hasRoomFor(id: NodeId): boolean {
     if (this.#congested.has(id)) this.#ping(id)
     return !this.#congested.has(id)
   }
 
   /**
-   * Call it after a request to this member, and call its result at each heartbeat until the answer has come. The result
-   * tells whether the answer is lost, or the member is too slow.
+   * Watches for the answer to a request that was just sent to a member. Call the returned function at each heartbeat until the answer has
+   * come. It tells whether the answer is lost, or the member is too slow.
    */
   watchAnswer(id: NodeId): () => boolean {
     const [beat, ping] = [this.#beat, this.#pings]

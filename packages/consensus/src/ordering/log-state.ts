@@ -26,9 +26,9 @@ import {
 
 /** The formats of a log after the first. */
 export const LogFormat = {
-  /** It has learners, idempotency keys and formats of snapshots. */
+  /** A log of format 2 has learners, idempotency keys and formats of snapshots. */
   metadata: 2,
-  /** Its idempotency keys outlive their results. */
+  /** In a log of format 3, idempotency keys outlive their results. */
   lastingKeys: 3,
 } as const
 /** The newest format of a log. */
@@ -37,7 +37,7 @@ export const LOG_FORMAT: number = LogFormat.lastingKeys
 const BATCH_WEIGHT = 8192
 
 export interface LogState extends Membership {
-  /** It is 1 until the log has a bundle with metadata. It never falls. */
+  /** The format of the log. It is 1 until the log has a bundle with metadata, and never falls. */
   readonly format: number
   /** The number of values. */
   readonly position: number
@@ -92,8 +92,8 @@ export function afterBundles(
 }
 
 /**
- * Format 1 is `[position, entries, weight, changes, [voter, …]]`. A later one is `[that list, format, snapshot format, [goal, …]]`.
- * Its voters have two more items, and their votes name their goals.
+ * Encodes the state of a log. Format 1 is `[position, entries, weight, changes, [voter, …]]`. A later one is `[that list, format, snapshot
+ * format, [goal, …]]`. Its voters have two more items, and their votes name their goals.
  */
 export function encodeLogState(state: LogState): Uint8Array {
   const isFirst = state.format === 1

@@ -38,7 +38,7 @@ export class MemberChanges {
   readonly #watchers = new Set<() => void>()
   /** The votes of the program that are not ordered yet. */
   readonly #unordered = new Set<MemberVote>()
-  /** Those whose vote the program has ordered to end, whatever that costs. */
+  /** The members that shall lose their vote whatever that costs, because the program has voted with `force`. */
   readonly #forced = new Set<NodeId>()
   /** The change that each voter has confirmed to this member after its removal. */
   readonly #farewells = new Map<NodeId, number>()
@@ -69,16 +69,16 @@ export class MemberChanges {
     return { isDone: false, missingVotes: Math.max(1, missingVotes) }
   }
 
-  /** A voter tells a removed member, with `[change]`, that it has the batch of the removal. */
+  /** Handles the message `[change]`, with which a voter tells a removed member that it has the batch of the removal. */
   onFarewell(payload: Uint8Array, from: NodeId): void {
     this.#farewells.set(from, decodeList(payload, 1).number(0))
     this.update()
   }
 
-  /** Call it when the log has advanced, and at each heartbeat of any member. */
+  /** Ends the waits that are over, and casts the next vote that is due. Call it when the log has advanced, and at each heartbeat of any member. */
   update(): void {
     for (const watcher of this.#watchers) watcher()
-    // The force must not apply to a later removal of the same key.
+    // The option `force` must not apply to a later removal of the same key.
     const { members } = this.#init.log.state
     for (const id of this.#forced)
       if (!members.has(id) && this.#unordered.size === 0) this.#forced.delete(id)
@@ -158,7 +158,7 @@ export class MemberChanges {
     return !isVoter && (this.#forced.has(id) || this.#hasQuorumTheChange())
   }
 
-  /** Until a quorum of the voters has the batch of the last change, they may need a former voter to get it. */
+  /** Whether a quorum of the voters has the batch of the last change. Until then, they may need a former voter to get it. */
   #hasQuorumTheChange(): boolean {
     const { context, log, history, progress } = this.#init
     const voters = history.latest()

@@ -21,13 +21,13 @@ interface Epoch {
   readonly batch: number
   readonly members: readonly NodeId[]
   readonly learners: readonly NodeId[]
-  /** The digest of the change that began it. */
+  /** The digest of the change of the members that began this epoch. */
   readonly digest: Uint8Array
 }
 
 /**
- * `[number of the change, batch, [voter, …], [learner, …]]` with public keys, for the state after a batch that has changed
- * the members. The last item is left out if there is no learner.
+ * Encodes a change of the members as `[number of the change, batch, [voter, …], [learner, …]]` with public keys, from the state after its
+ * batch. The last item is left out if there is no learner.
  */
 export function encodeChange(state: LogState, batch: number): Uint8Array {
   const voters = [...state.members.values()].map(({ key }) => encodeBytes(key))
@@ -102,7 +102,7 @@ export class MemberHistory {
     return this.#context.keyring.get(id) !== undefined && !isIn(this.#latest, id)
   }
 
-  /** Changes are numbered from 1. */
+  /** The stored record of a change of the members. Changes are numbered from 1. */
   record(change: number): Uint8Array | undefined {
     return this.#context.store.get(`${CHANGE_PREFIX}${change}`)
   }

@@ -10,12 +10,12 @@ import { concatBytes, equalBytes, toHex, utf8 } from '@bcos-ts/common'
 import type { NodeId } from '@bcos-ts/protocol'
 import type { Context } from './context.ts'
 
-/** A further vote of a member replaces its oldest open one. */
+/** The most open votes of one member. A further vote replaces its oldest one. */
 const OPEN_VOTES_MAX = 32
-/** The first byte of a vote is the position of its goal in this list, or {@link STEP}. */
+/** What a vote can ask a key to be. The first byte of a vote is the position of its goal in this list, or {@link STEP}. */
 export const GOALS: readonly Goal[] = ['none', 'voter', 'learner']
 const STEP = 3
-/** A vote for a step continues with the number of changes that its author has seen. */
+/** The length of the head of a vote for a step: its first byte, and the number of changes that its author has seen. */
 export const STEP_HEAD_BYTES = 5
 
 export type Goal = 'none' | 'voter' | 'learner'
@@ -28,17 +28,17 @@ export interface MemberVote {
 
 export interface Voter {
   readonly key: Uint8Array
-  /** The batch that made it a voter. Its sequence numbers start above it, so no bundle of an earlier term fits. */
+  /** The batch that made this member a voter. Its sequence numbers start above that batch, so no bundle of an earlier term fits. */
   readonly joinedAt: number
-  /** The sequence number, the id and the position of the first value of its last bundle. */
+  /** The sequence number, the id and the position of the first value of this voter's last bundle. */
   readonly sequence: number
   readonly lastBundle: string
   readonly lastPosition: number
-  /** Its open votes, oldest first. */
+  /** The open votes of this voter, oldest first. */
   readonly votes: readonly MemberVote[]
-  /** Those whose step it has voted for. */
+  /** The members for whose step, to get or to lose their vote, this voter has voted. */
   readonly steps: readonly NodeId[]
-  /** The newest format of snapshots that its program can write. */
+  /** The newest format of snapshots that the program of this voter can write. */
   readonly snapshotFormat: number
 }
 
@@ -79,7 +79,7 @@ export function learnersOf({ members, goals }: Membership): [NodeId, MemberVote]
   return [...goals].filter(([id]) => !members.has(id))
 }
 
-/** Those that wait to get or to lose their vote. */
+/** The members that wait to get or to lose their vote. */
 export function pendingSteps({ members, goals }: Membership): [NodeId, MemberVote][] {
   return [...goals].filter(([id, { goal }]) => members.has(id) || goal === 'voter')
 }

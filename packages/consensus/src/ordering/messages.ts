@@ -24,15 +24,15 @@ export const OrdererMessage = {
   pong: 0x20,
   readQuestion: 0x21,
   readAnswer: 0x22,
-  /** The sender stops. */
+  /** Says that the sender stops. */
   goodbye: 0x23,
-  /** The sender has the batch that has removed the receiver. */
+  /** Says that the sender has the batch that has removed the receiver. */
   farewell: 0x24,
 } as const
 
-/** A bit of the first byte. It asks the receiver to send its values in bundles, and not as plain values. */
+/** The bit in the first byte of a message that asks the receiver to send its values in bundles, and not as plain values. */
 const USES_BUNDLES = 0x80
-/** A bit of the first byte. It says that the tag follows. */
+/** The bit in the first byte of a message that says that the tag of the log follows. */
 const IS_TAGGED = 0x40
 const TAG_BYTES = 8
 
@@ -43,7 +43,7 @@ export interface Message {
 
 export const typeOf = (bytes: Uint8Array): number => bytes[0]! & ~(USES_BUNDLES | IS_TAGGED)
 
-/** The payload is given in pieces, which saves a copy. */
+/** Encodes a message between members. The payload is given in pieces, which saves a copy. */
 export function encodeMessage(
   type: number,
   logId: Uint8Array,
@@ -53,7 +53,7 @@ export function encodeMessage(
   return concatBytes(first, logId.subarray(0, TAG_BYTES), ...payload)
 }
 
-/** `undefined` for a message without the tag of this log. `bytes` must not be empty. */
+/** Decodes a message, or returns `undefined` if it lacks the tag of this log. `bytes` must not be empty. */
 export function decodeMessage(bytes: Uint8Array, logId: Uint8Array): Message | undefined {
   const start = 1 + TAG_BYTES
   const hasTag = equalBytes(bytes.subarray(1, start), logId.subarray(0, TAG_BYTES))

@@ -28,7 +28,7 @@ const OF_SNAPSHOTS: Readonly<Record<keyof FormattedSnapshots, 0>> = {
   every: 0,
   formats: 0,
 }
-/** The least value of each. */
+/** The least allowed value of each timeout. */
 const TIMEOUTS: Readonly<Record<keyof OrdererTimeouts, number>> = {
   callMs: 0,
   silenceMs: 200,
@@ -38,7 +38,7 @@ const TIMEOUTS: Readonly<Record<keyof OrdererTimeouts, number>> = {
 const hasFunctions = (part: unknown, ...names: readonly string[]): boolean =>
   names.every((name) => typeof Object(part)[name] === 'function')
 
-/** Throws `CONSENSUS_INVALID_ORDERER` and `COMMON_INVALID_ARGUMENT`. */
+/** Throws `CONSENSUS_INVALID_ORDERER` or `COMMON_INVALID_ARGUMENT` for options that cannot be used. */
 export function checkOptions(init: Init): void {
   if (!Array.isArray(init?.members)) throw new InvalidOrdererError('members is no array of keys')
   checkFunctions(init)
@@ -88,20 +88,20 @@ function checkSnapshots({ snapshots, store, backup }: Init): void {
     throw new InvalidOrdererError('its store needs a function remove to drop the log')
 }
 
-/** An instance of a class has members of its own. */
+/** The unknown property names of a plain object. An instance of a class is not checked, because it has properties of its own. */
 function othersIn(given: object | undefined, known: object): string[] {
   if (given === undefined || Object.getPrototypeOf(given) !== Object.prototype) return []
   return Object.keys(given).filter((name) => !Object.hasOwn(known, name))
 }
 
-/** Names that may be misspelt, such as `storage`. */
+/** The names of given options that do not exist and may be misspelt, such as `storage`. */
 export function unknownOptions(init: Init): string[] {
   const ofSnapshots = othersIn(init.snapshots, OF_SNAPSHOTS).map((name) => `snapshots.${name}`)
   const ofTimeouts = othersIn(init.timeouts, TIMEOUTS).map((name) => `timeouts.${name}`)
   return [...othersIn(init, OPTIONS), ...ofSnapshots, ...ofTimeouts]
 }
 
-/** Many databases give `null` for a missing key. Only an orderer with snapshots removes keys. */
+/** Wraps the user's store. It accepts `null` for a missing key, as many databases give it. Only an orderer with snapshots calls `remove`. */
 export function checkedStore(store: OrdererStore): Required<OrdererStore> {
   return {
     get(key) {

@@ -59,7 +59,7 @@ export function createOrderer(
 /** The time from a call of `start` to the next call of `stop`. */
 interface Run {
   readonly started: Promise<void>
-  /** Defined when the stored log has been delivered. */
+  /** Stops the heartbeat timer. It is defined once the stored log has been delivered. */
   stopHeartbeat?: () => void
 }
 
@@ -70,14 +70,14 @@ class Member implements OrdererMember<MemberName, unknown> {
   readonly #parts: Parts
   readonly #router: Router
   readonly #awaited: AwaitedValues
-  /** The writes of one run must end before the next run reads its records. */
+  /** Runs starts and stops one after the other: the writes of one run must end before the next run reads its records. */
   readonly #lifecycle = new SerialQueue()
   readonly #tasks = new Set<Promise<void>>()
   /** The backup that this log begins with, until it is loaded. */
   #origin: Origin | undefined
   #run: Run | undefined
   #isFlushDue = false
-  /** Meanwhile `start` reports a failure, and not `onFailure`. */
+  /** Whether `start` is reading the store. Meanwhile `start` reports a failure, and not `onFailure`. */
   #isReadingStore = false
   #failure: Error | undefined
 
@@ -99,7 +99,7 @@ class Member implements OrdererMember<MemberName, unknown> {
   }
 
   async start(): Promise<void> {
-    // A part of a batch may not have been delivered.
+    // A failed member cannot start again, because a part of a batch may not have been delivered.
     if (this.#failure !== undefined) throw this.#failure
     const run: Run = (this.#run ??= { started: this.#lifecycle.run(() => this.#start(run)) })
     try {
@@ -144,7 +144,7 @@ class Member implements OrdererMember<MemberName, unknown> {
       await log.replay(delivered)
       votes.check()
     } catch (error) {
-      // The application has got only a part of the log.
+      // The failure is permanent if the application has got only a part of the log.
       if (application.isStarted) {
         this.#failure ??= this.#failureOf('delivering the stored log', error)
       }
@@ -188,7 +188,7 @@ class Member implements OrdererMember<MemberName, unknown> {
   async call(value: Uint8Array, options: CallOptions = {}): Promise<unknown> {
     const bytes = copyOfArgument(value, 'value')
     this.#requireRun()
-    // Only the store tells which keys are used.
+    // A call with an idempotency key waits for the start, because only the store tells which keys are used.
     if (options.key !== undefined && !this.#isReady) await this.#started()
     return call(this.#parts, bytes, options)
   }
@@ -244,7 +244,7 @@ class Member implements OrdererMember<MemberName, unknown> {
   }
 
   receive(bytes: Uint8Array, sender: MemberName): void {
-    // Parts of the message are kept, and a socket may use its buffer again.
+    // Copies the message, because parts of it are kept, and a socket may use its buffer again.
     const message = copyOfArgument(bytes, 'message')
     const from = this.#senderArgument(sender)
     if (this.#isReady) this.#router.receive(message, from)
@@ -308,7 +308,7 @@ class Member implements OrdererMember<MemberName, unknown> {
     const { members } = this.#parts.log.state
     if (goal !== 'voter' && members.size === 1 && members.has(keyring.idOf(key)))
       throw new ValueRefusedError('the last member cannot be removed')
-    // For a mistyped key, `isDone` would say that the real member is gone.
+    // The removal of an unknown key is refused. For a mistyped key, `isDone` would say that the real member is gone.
     const isKnown =
       keyring.find(key) !== undefined || tallyVotes(members).some((one) => equalBytes(one.key, key))
     if (goal === 'none' && !isKnown)
@@ -333,7 +333,7 @@ class Member implements OrdererMember<MemberName, unknown> {
     if (!this.#isReady) throw new ReadFailedError('this member does not run', this.#failure)
   }
 
-  /** Returns the reason for a refusal. */
+  /** Adds a value or a vote to the outbox, or returns the reason for a refusal. */
   #propose(entry: Entry): string | undefined {
     const { bytes, isVote, settle } = entry
     const { outbox } = this.#parts
@@ -365,7 +365,7 @@ class Member implements OrdererMember<MemberName, unknown> {
     )
   }
 
-  /** The values that the program submits in one turn of the event loop share a bundle. */
+  /** Sends the outbox after this turn of the event loop, so that the values which the program submits in one turn share a bundle. */
   #flushSoon(): void {
     if (this.#isFlushDue || !this.#isReady) return
     this.#isFlushDue = true
@@ -390,7 +390,7 @@ class Member implements OrdererMember<MemberName, unknown> {
     this.#flushSoon()
   }
 
-  /** The members may have changed. */
+  /** Called when the members may have changed. */
   #onMembers(): void {
     if (this.#whyNoVote() !== undefined) this.#parts.outbox.abandon()
     if (this.#isReady) this.#parts.report.announceMembers()

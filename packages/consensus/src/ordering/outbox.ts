@@ -50,12 +50,12 @@ interface Sent {
 /** The repetitions of the oldest transaction. */
 interface Resends {
   readonly of: Sent
-  /** The heartbeats since it became the oldest, and their number when each member last got it. */
+  /** The heartbeats since this transaction became the oldest, and their number when each member last got it. */
   beats: number
   readonly sentAtBeat: Map<NodeId, number>
 }
 
-/** An offer, and the request that answers it, are `[hash, sequence number, heartbeat of the offer]`. */
+/** Decodes the offer of a transaction, or the request that answers it. Both are `[hash, sequence number, heartbeat of the offer]`. */
 function decodeOffer(payload: Uint8Array): Offer & { readonly beat: number } {
   const items = decodeList(payload, 3)
   return { hash: toHex(items.fixed(0, 32)), sequence: items.number(1), beat: items.number(2) }
@@ -90,7 +90,7 @@ export class Outbox {
     this.#init = init
   }
 
-  /** Returns `false` while too many entries are waiting. */
+  /** Queues an entry, or returns `false` while too many are waiting. */
   add(entry: Entry): boolean {
     if (this.#bytes + costOf(entry.bytes) > MEMBER_BYTES_MAX) return false
     this.#bytes += costOf(entry.bytes)
@@ -121,14 +121,20 @@ export class Outbox {
     links.post(connected, OrdererMessage.valueOffer, offer)
   }
 
-  /** An offer follows its transaction, so one that is still missing is lost. Throws a typed error for malformed bytes. */
+  /**
+   * Requests an offered transaction that this member lacks. An offer follows its transaction, so one that is still missing is lost. Throws
+   * a typed error for malformed bytes.
+   */
   onOffer(payload: Uint8Array, from: NodeId): void {
     const { links, pool } = this.#init
     if (pool.wants(decodeOffer(payload), from) && !links.isReceiving(from))
       links.post([from], OrdererMessage.valueRequest, payload)
   }
 
-  /** Ignores the answer to an offer that has left before the last copy. Throws a typed error for malformed bytes. */
+  /**
+   * Sends a requested transaction again, unless the request answers an offer that has left before the last copy. Throws a typed error for
+   * malformed bytes.
+   */
   onRequest(payload: Uint8Array, from: NodeId): void {
     const { hash, beat } = decodeOffer(payload)
     const resends = this.#resends
@@ -145,7 +151,10 @@ export class Outbox {
     return entries
   }
 
-  /** Settles what a snapshot contains, and queues again what can no longer be ordered. Call it when the log has advanced. */
+  /**
+   * Ends the waits for the entries that a snapshot contains, and queues those again whose bundle can no longer be ordered. Call it when the
+   * log has advanced.
+   */
   update(): void {
     const state = this.#init.state()
     const now = state.members.get(this.#init.context.self)

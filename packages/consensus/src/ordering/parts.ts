@@ -39,9 +39,9 @@ export interface Owner {
   readonly propose: Propose
   readonly isValid: (value: Uint8Array) => boolean
   readonly onFailure: (error: Error) => void
-  /** The log has this further batch. Without a batch, it continues after a snapshot. */
+  /** Called when the log has a further batch. Without a batch, the log continues after a snapshot. */
   readonly onAdvanced: (batch?: AppliedBatch) => void
-  /** Another member has brought a change of the members. */
+  /** Called when another member has brought a change of the members. */
   readonly onChange: () => void
 }
 

@@ -40,7 +40,7 @@ export interface Protocol {
   readonly votesKey: string
   /** A batch that the log had when this record of votes was written, or `undefined` for a damaged record. */
   headIn(votes: Uint8Array, suite: CryptoSuite): number | undefined
-  /** Whether {@link headIn} gives the last such batch. */
+  /** Whether {@link headIn} gives the last batch that the log had when this record of votes was written. */
   namesHead(votes: Uint8Array): boolean
   /** Whether one member proposes all batches. Only that member then needs the waiting values. */
   readonly hasOneLeader: boolean
@@ -48,15 +48,15 @@ export interface Protocol {
   cheaters(n: number): number
   /** How many of `n` members commit a batch or sign a snapshot. */
   quorum(n: number): number
-  /** How many of `n` members add or remove one. */
+  /** How many of `n` members must vote to add or remove a member. */
   votesForChange(n: number): number
   createEngine(host: PbftHost & RaftHost, options: RaftOptions): BuiltInEngine
   isCommitted(commit: Commit, members: readonly NodeId[], keyring: Keyring): boolean
   /** Evidence of a batch that has changed the members. The receipts root of that batch is the digest of the change. */
   proveChange(commit: Commit, self: NodeId, keyring: Keyring): Uint8Array
-  /** Whether that evidence is the signature of a voter, which a learner cannot give. */
+  /** Whether the evidence of a change of the members is the signature of a voter, which a learner cannot give. */
   readonly signsChanges: boolean
-  /** `members` are those before the change. Throws a typed error for malformed bytes. */
+  /** Whether the proof of a change is valid. `members` are those before the change. Throws a typed error for malformed bytes. */
   isChangeProven(
     proof: Uint8Array,
     digest: Uint8Array,
@@ -93,7 +93,7 @@ const pbft: Protocol = {
   },
 }
 
-/** Members do not cheat, so the word of one is enough. A change is signed, because a stranger may bring it. */
+/** The rules with Raft. Members do not cheat, so the word of one is enough. A change is signed, because a stranger may bring it. */
 const raft: Protocol = {
   mark: 1n,
   votesKey: 'raft-votes',

@@ -10,7 +10,7 @@ import type { MemberHistory } from './member-history.ts'
 import { goalOf, type MemberVote } from './member-votes.ts'
 import type { Progress } from './progress.ts'
 
-/** A program that names members by position cannot tell which key a stranger has. */
+/** Stands for the key of any stranger, because a program that names members by position cannot tell which key a stranger has. */
 const ANY_KEY = ''
 
 export interface QuorumGuardInit {
@@ -24,7 +24,7 @@ export interface QuorumGuardInit {
 /** Tells whether a quorum runs, now and after a change of the members. A group without one could not even undo the change. */
 export class QuorumGuard {
   readonly #init: QuorumGuardInit
-  /** Those who have asked for the log without being members, each with the heartbeats since then. */
+  /** The keys that have asked for the log without being members, each with the heartbeats since then. */
   readonly #candidates = new Map<NodeId, number>()
 
   constructor(init: QuorumGuardInit) {

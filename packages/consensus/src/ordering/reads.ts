@@ -19,7 +19,7 @@ import { emptyVote } from './member-votes.ts'
 import { OrdererMessage } from './messages.ts'
 import type { Propose } from './outbox.ts'
 
-/** The reads that began before one question. The answer to a later question counts too. */
+/** The reads that began before one question to the voters. The answer to a later question counts too. */
 interface Round {
   readonly number: number
   readonly reads: Set<Settle>
@@ -34,20 +34,20 @@ export interface ReadsInit {
   readonly delivery: Delivery
   readonly standing: () => Standing | undefined
   readonly propose: Propose
-  /** A voter has named the last batch of its log. */
+  /** Called when a voter has named the last batch of its log. */
   readonly onHead: (from: NodeId, head: number) => void
 }
 
 export class Reads {
   readonly #init: ReadsInit
-  /** The reads that wait for the next question. */
+  /** The reads that wait for the next question to the voters. */
   #queued = new Set<Settle>()
   #rounds: Round[] = []
-  /** Begins at random, so that no answer to an earlier process fits. */
+  /** The number of the latest question. It begins at random, so that no answer to an earlier process fits. */
   #number: number
   #isAskDue = false
   #isWriting = false
-  /** A promise beyond the log that this member has named, and the heartbeats since then. */
+  /** A batch beyond its log that this member has promised in an answer, and the heartbeats since then. */
   #open: { readonly batch: number; beats: number } | undefined
 
   constructor(init: ReadsInit) {
@@ -62,7 +62,7 @@ export class Reads {
     return () => void reads.delete(settle)
   }
 
-  /** Repeats the question, because messages may be lost. */
+  /** Repeats the open question of the reads to the voters, because messages may be lost. */
   onHeartbeat(): void {
     const { log, links } = this.#init
     this.#rounds = this.#rounds.filter(({ reads }) => reads.size > 0)
@@ -77,7 +77,10 @@ export class Reads {
       this.#write()
   }
 
-  /** Answers `[round]` with `[round, promised batch, last batch]`. Throws a typed error for malformed bytes. */
+  /**
+   * Answers another member's question for a read, `[round]`, with `[round, promised batch, last batch]`. Throws a typed error for malformed
+   * bytes.
+   */
   onQuestion(payload: Uint8Array, from: NodeId): void {
     const number = decodeList(payload, 1).number(0)
     const promised = this.#promised()
@@ -86,7 +89,7 @@ export class Reads {
     this.#init.links.post([from], OrdererMessage.readAnswer, answer)
   }
 
-  /** Throws a typed error for malformed bytes. */
+  /** Counts a voter's answer to a question of this member. Throws a typed error for malformed bytes. */
   onAnswer(payload: Uint8Array, from: NodeId): void {
     const items = decodeList(payload, 3)
     this.#init.onHead(from, items.number(2))
@@ -100,7 +103,7 @@ export class Reads {
     this.#end(({ promises }) => this.#isQuorum((id) => (promises.get(id) ?? Infinity) <= head))
   }
 
-  /** The reads of one turn share a question, and so do those that begin while a question is under way. */
+  /** Asks the voters soon. The reads of one turn share a question, and so do those that begin while a question is under way. */
   async #askSoon(): Promise<void> {
     if (this.#isAskDue) return
     this.#isAskDue = true

@@ -13,7 +13,7 @@ import {
 import { InvalidPacketError } from '../errors.ts'
 
 const RESULT_BYTES_MAX = 1 << 16
-/** Ends the walk through a result that contains itself. */
+/** The deepest nesting of a result. It ends the walk through a result that contains itself. */
 const DEPTH_MAX = 32
 
 const Kind = {
@@ -30,10 +30,10 @@ const Kind = {
 const item = (kind: number, content: Uint8Array): Uint8Array =>
   encodeList([encodeInteger(kind), content])
 
-/** A Buffer of Node.js stays one, because its `toString` differs. */
+/** Whether the bytes are a Buffer of Node.js. A kept Buffer stays one, because its `toString` differs. */
 const isBuffer = (bytes: Uint8Array): boolean => Object(globalThis).Buffer?.isBuffer(bytes) === true
 
-/** Empty for a result that cannot be kept: it is too long, or is not made of plain data. */
+/** Encodes a result of `deliver`. The bytes are empty if it cannot be kept: it is too long, or is not made of plain data. */
 export function encodeResult(result: unknown): Uint8Array {
   let room = RESULT_BYTES_MAX
   const leaf = (kind: number, bytes: Uint8Array): Uint8Array => {

@@ -2,13 +2,16 @@ import type { NodeId } from '@bcos-ts/protocol'
 import { HEARTBEAT_MS } from './heartbeat.ts'
 import type { Links } from './links.ts'
 
-/** A member that lags keeps the log from being dropped for at least ten minutes, and at most for twice that time. */
+/**
+ * The period of grace in heartbeats. A member that lags keeps the log from being dropped for at least these ten minutes, and at most for
+ * twice that time.
+ */
 const GRACE_BEATS = 600_000 / HEARTBEAT_MS
 
 /** What a member still needs from this one. */
 export interface Need {
   readonly firstBatch: number
-  /** The batch of the snapshot that it fetches or was offered. */
+  /** The batch of the snapshot that the other member fetches or was offered. */
   readonly snapshot: number | undefined
 }
 

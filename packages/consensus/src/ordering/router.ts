@@ -6,7 +6,7 @@ import type { MemberName } from './init.ts'
 import { type Message, OrdererMessage } from './messages.ts'
 import type { Parts } from './parts.ts'
 
-/** More batches than fit into a range. */
+/** The most records that are decoded from one message: more batches than fit into a range. */
 const RECORDS_MAX = 4096
 /** The messages that count from a learner too, besides its requests. */
 const FROM_LEARNERS: ReadonlySet<number> = new Set([
@@ -28,7 +28,7 @@ export class Router {
     this.#parts = parts
   }
 
-  /** Never throws. A message that cannot be handled counts as lost. */
+  /** Passes a message to the part that handles it. Never throws: a message that cannot be handled counts as lost. */
   receive(bytes: Uint8Array, from: MemberName): void {
     try {
       if (bytes.length > 0) this.#route(bytes, from)

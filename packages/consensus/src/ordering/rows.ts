@@ -19,7 +19,7 @@ export function encodeRecords(records: ReadonlyMap<ByteText, ByteText>): Uint8Ar
   return encodeText(texts.join(''))
 }
 
-/** `bytes` is the content of a result of {@link encodeRecords}. */
+/** The keys and records in `bytes`, which is the content of a result of {@link encodeRecords}. */
 export function* recordsIn(bytes: Uint8Array): Iterable<[key: ByteText, record: ByteText]> {
   const text = bytesToText(bytes)
   let at = 0

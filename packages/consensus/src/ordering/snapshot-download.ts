@@ -8,7 +8,7 @@ import { type Certificate, isPartOf, partOf } from './snapshot.ts'
 const HELP_AFTER_BEATS = 6
 /** The number of heartbeats without a new part after which a download may be stalled. */
 const STALL_BEATS = 12
-/** A member that has answered within this number of heartbeats gets a second request, which hides the round trip. */
+/** The number of heartbeats within which an answer counts as quick. A quick member gets a second request, which hides the round trip. */
 const QUICK_BEATS = 2
 
 interface Asked {

@@ -63,12 +63,12 @@ export class SnapshotStore {
     return this.#newest
   }
 
-  /** The store has the batches from this one on. */
+  /** The first batch that the store has. */
   get firstBatch(): number {
     return this.#firstBatch
   }
 
-  /** Throws for a damaged index, and for that of another log. */
+  /** Reads the index of the snapshots. Throws for a damaged index, and for that of another log. */
   open(): void {
     const record = this.#context.store.get(INDEX_KEY)
     if (record === undefined) return
@@ -79,7 +79,7 @@ export class SnapshotStore {
     this.#obsolete = obsolete
   }
 
-  /** A log that begins with a backup has no batch 1. */
+  /** Notes that the log begins with a backup, and so has no batch 1. */
   beginAfterBackup(): void {
     this.#firstBatch = Math.max(this.#firstBatch, 2)
   }
@@ -140,7 +140,7 @@ export class SnapshotStore {
     })
   }
 
-  /** A stored index can lack the checksum. */
+  /** Decodes the index, or returns `undefined` if its checksum is wrong. A stored index can lack the checksum. */
   #decode(record: Uint8Array): Index | undefined {
     const items = decodeList(record)
     const format = items.number(0)

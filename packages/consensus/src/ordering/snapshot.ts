@@ -91,7 +91,7 @@ export function encodeCertificate({ bytes, signatures }: Certificate): Uint8Arra
   return encodeList([bytes, encodeList(rows)])
 }
 
-/** Does not check the signatures. Throws a typed error for malformed bytes. */
+/** Decodes a certificate as far as the check of its signatures needs, without checking them. Throws a typed error for malformed bytes. */
 export function decodeSignedManifest(certificate: Uint8Array, context: Context): SignedManifest {
   const items = decodeList(certificate, 2)
   const rows = items.list(1, SIGNATURES_MAX)

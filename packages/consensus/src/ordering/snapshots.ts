@@ -42,7 +42,7 @@ export interface SnapshotsInit {
   readonly links: Links
   readonly background: Background
   readonly onFailure: (error: Error) => void
-  /** The log now continues after a fetched snapshot. */
+  /** Called when the log continues after a fetched snapshot. */
   readonly onInstalled: () => void
 }
 
@@ -175,7 +175,7 @@ export class Snapshots {
   }
 
   /**
-   * Keeps what a member needs. It is offered the newest snapshot if this one has dropped its next batch, or the snapshot
+   * Keeps what another member needs. That member is offered the newest snapshot if this one has dropped its next batch, or the snapshot
    * that it fetches.
    */
   onRequest(from: NodeId, { next, downloading }: Heartbeat): void {
@@ -190,13 +190,13 @@ export class Snapshots {
     if (needsSnapshot && offered !== downloading) this.#sendOffer(from)
   }
 
-  /** A member that still votes for the newest snapshot has missed some votes. */
+  /** Counts a vote for a snapshot. A member that still votes for the newest stored one has missed some votes, and is offered it. */
   onVote(payload: Uint8Array, from: NodeId): void {
     const batch = this.#checkpoints.onVote(payload, from)
     if (batch === this.#store.newest?.header.number) this.#sendOffer(from)
   }
 
-  /** Throws a typed error for malformed bytes, as the other handlers of messages do. */
+  /** Handles a member's offer of a snapshot. Throws a typed error for malformed bytes, as the other handlers of messages do. */
   onOffer(payload: Uint8Array): void {
     const { context, history, application, background } = this.#init
     const offer = decodeSignedManifest(payload, context)
@@ -266,7 +266,10 @@ export class Snapshots {
     delivery.addSnapshot({ batch: certificate.header.number, state, run })
   }
 
-  /** One write runs at a time, so a slow store skips snapshots instead of collecting them in memory. */
+  /**
+   * Stores the newest certified snapshot, and drops the log before it. One write runs at a time, so a slow store skips snapshots instead of
+   * collecting them in memory.
+   */
   #storeAndDrop(): void {
     if (this.#isStoring || this.#init.options === undefined) return
     this.#isStoring = true

@@ -4,9 +4,9 @@ export interface ReplicaStatus {
   readonly position: number
   /** The number of values in the newest stored snapshot, or 0. */
   readonly snapshotPosition: number
-  /** Set while this member fetches a snapshot. */
+  /** The progress of the download, while this member fetches a snapshot. */
   readonly download: { readonly parts: number; readonly totalParts: number } | undefined
-  /** Whether this key is among {@link members}. */
+  /** Whether this member's own key is among {@link members}. */
   readonly isMember: boolean
   /** The members after the values that this member has. */
   readonly members: readonly { readonly publicKey: Uint8Array; readonly isConnected: boolean }[]
@@ -24,7 +24,7 @@ export interface OpenVote {
   readonly publicKey: Uint8Array
   /** What the key shall be. `none` removes it. */
   readonly role: 'voter' | 'learner' | 'none'
-  /** The public keys of those who have voted for it. */
+  /** The public keys of the members that have voted for the change. */
   readonly voters: readonly Uint8Array[]
   readonly missingVotes: number
 }

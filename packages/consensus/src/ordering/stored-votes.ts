@@ -13,7 +13,7 @@ import type { Progress } from './progress.ts'
 
 const FORMAT = 1
 const VOTERS_KEY = 'voters'
-/** From its fifth item on, the record lists the members that know each of these formats. */
+/** The log formats for which the second record lists, from its fifth item on, the members that know them. */
 const LISTED_FORMATS = [LogFormat.metadata, LogFormat.lastingKeys]
 
 export interface StoredVotesInit {
@@ -61,7 +61,7 @@ export class StoredVotes implements VoteStore {
     return true
   }
 
-  /** Call it when the log is read. Throws if the store lacks the votes, or a batch that they follow. */
+  /** Throws if the store lacks the votes, or a batch that they follow. Call it when the log is read. */
   check(): void {
     const { context, log } = this.#init
     const { store, protocol, keyring } = context
@@ -108,7 +108,7 @@ export class StoredVotes implements VoteStore {
     this.#hasVoted = true
   }
 
-  /** Writes the second record if it has changed. No vote waits for it. */
+  /** Writes the record that shows a loss of the votes, if it has changed. No vote waits for it. */
   flush(): void {
     const { context, background } = this.#init
     const upgraded = this.#upgradedLists()

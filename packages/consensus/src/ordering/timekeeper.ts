@@ -11,11 +11,11 @@ import type { Progress } from './progress.ts'
 import { KEEP_MS_MAX } from './timeouts.ts'
 import { DEADLINE_PREFIX } from './used-keys.ts'
 
-/** A round lasts this long at least, or a quarter of `keyMs` if that is less. */
+/** The shortest round of the group's time. A quarter of `keyMs` replaces it if that is less. */
 const ROUND_MS = 60_000
-/** The greatest number that a receiver decodes. */
+/** The greatest value of a clock that a receiver decodes. */
 const CLOCK_MS_MAX = 2 ** 48 - 1
-/** The part of its room in format 2 from which a member waits for no minority. */
+/** When its idempotency keys fill this fraction of their limit in format 2, a member begins format 3 without waiting for a minority. */
 const NEARLY_FULL = 7 / 8
 const HALF_FULL = `The idempotency keys of this member fill half of its room, and are kept for good. Begin new keys with ${DEADLINE_PREFIX} and a deadline, or its calls will be refused`
 
@@ -27,14 +27,14 @@ export interface TimekeeperInit {
   readonly propose: Propose
 }
 
-/** Gives the bundles of this member their times. While calls with keys arrive, it also reports them without a value. */
+/** Supplies the times in the metadata of this member's bundles. While calls with keys arrive, it also reports them without a value. */
 export class Timekeeper {
   readonly #init: TimekeeperInit
-  /** The round that delivery had reached at the last heartbeat, and the heartbeats since the first one in it. */
+  /** The round of the group's time that delivery had reached at the last heartbeat, and the heartbeats since the first one in that round. */
   #measured: { readonly round: number; beats: number } | undefined
   #checked = { keys: 0, deadlines: 0 }
   #isReporting = false
-  /** The clock in the bundles of format 2. */
+  /** The clock that this member puts into bundles of format 2, where it stands still. */
   #stoppedMs: number | undefined
 
   constructor(init: TimekeeperInit) {
@@ -70,7 +70,7 @@ export class Timekeeper {
     this.#isReporting = propose(entry) === undefined
   }
 
-  /** Only a call makes a report due, so an idle group writes nothing. */
+  /** Whether this member should report its times. Only a call makes a report due, so an idle group writes nothing. */
   #isReportDue(time: GroupTime, publicKey: Uint8Array): boolean {
     const { keys, deadlines } = this.#init.kept.checked
     const { clockMs, roundMs } = time.reportOf(bytesToText(publicKey))

@@ -8,7 +8,7 @@ import {
 import { HEARTBEAT_MS, SILENT_BEATS_MAX } from './heartbeat.ts'
 import type { OrdererOptions } from './init.ts'
 
-/** No result of a call is kept for longer, so those of a removed cheater expire too. */
+/** The longest time for which the result of a call is kept, so that the results of a removed cheater expire too. */
 export const KEEP_MS_MAX: number = 31 * 24 * 3_600_000
 const SILENCE_MS = SILENT_BEATS_MAX * HEARTBEAT_MS
 
@@ -23,7 +23,10 @@ export interface Timeouts {
   readonly timers: Timers
 }
 
-/** The protocol gets a slower or faster clock, so its timeouts keep the proportions with which it is tested. */
+/**
+ * The times of a member from its options. The protocol gets a slower or faster clock, so its timeouts keep the proportions with which it is
+ * tested.
+ */
 export function timeOf(init: Pick<OrdererOptions, 'clock' | 'timers' | 'timeouts'>): {
   readonly clock: Clock
   readonly timers: Timers

@@ -11,7 +11,7 @@ export class Transport {
   readonly #context: Context
   /** The members that have sent a message of this log. */
   readonly #heard = new Set<NodeId>()
-  /** For each member, the heartbeat of this one at which its first other message came. */
+  /** For each member, the heartbeat at which its first message of another log came. */
   readonly #otherLogSince = new Map<NodeId, number>()
   #beat = 0
 
@@ -24,7 +24,7 @@ export class Transport {
     return encodeMessage(type, this.#context.logId, ...payload)
   }
 
-  /** `undefined` for this member and for a stranger. */
+  /** The name by which the program knows another member, or `undefined` for this member and for a stranger. */
   nameOf(id: NodeId): MemberName | undefined {
     const member = id === this.#context.self ? undefined : this.#context.keyring.get(id)
     return typeof this.#init.self === 'number' ? member?.position : member?.key
@@ -37,8 +37,8 @@ export class Transport {
   }
 
   /**
-   * Returns `false` if the transport refuses. An exception counts as a lost message. Otherwise a member that the
-   * transport does not know would stop the group for good.
+   * Sends through the user's `send`, and returns `false` if that refuses. An exception counts as a lost message. Otherwise a member that
+   * the transport does not know would stop the group for good.
    */
   send(to: MemberName, message: Uint8Array): boolean {
     try {
@@ -60,7 +60,7 @@ export class Transport {
     return message
   }
 
-  /** Several logs may share a transport. So only a member that runs none with this name is worth a warning. */
+  /** Warns of a member that sends only messages of other logs. Several logs may share a transport, so such messages alone are no mistake. */
   onHeartbeat(): void {
     const { keyring, warnOnce } = this.#context
     this.#beat++

@@ -8,15 +8,15 @@ import { encodeBytes, encodeInteger, encodeList, type RlpList } from '@bcos-ts/p
 import { FINGERPRINT_BYTES, FingerprintSet } from './fingerprint-set.ts'
 import { encodeText, rowsOf } from './rows.ts'
 
-/** The limit for the keys of one member without a deadline, and also for those with one. */
+/** The most idempotency keys of one member without a deadline, and also the most with one. */
 export const KEYS_MAX = 16_000_000
 export const DEADLINE_PREFIX = 'valid-until:'
 const WITH_DEADLINE = new RegExp(`^${DEADLINE_PREFIX}([1-9]\\d{0,13}):`)
-/** Keys whose deadlines lie in one period of this length are forgotten together. */
+/** The length of a period of deadlines. Idempotency keys whose deadlines lie in one period are forgotten together. */
 const PERIOD_MS = 600_000
-/** A key that needs a further period of its author is kept for good. */
+/** The most periods of deadlines for one author. A key that needs a further period is kept for good. */
 const PERIODS_MAX = 8192
-/** In place of the end of a period. */
+/** Stands in place of the end of a period for the keys that are kept for good. */
 const NEVER = 0
 
 /** The deadline that a key names, in milliseconds since 1970. */
@@ -38,9 +38,9 @@ export function keyOf(text: ByteText, hash: (bytes: Uint8Array) => Uint8Array): 
 
 const endOf = ({ deadlineMs = NEVER }: Key): number => Math.ceil(deadlineMs / PERIOD_MS) * PERIOD_MS
 
-/** The keys that one member has submitted. */
+/** The used idempotency keys of the calls that one member has submitted. */
 interface Author {
-  /** By the end of their period. */
+  /** The fingerprints of the keys, by the end of their period. */
   readonly sets: Map<number, FingerprintSet>
   /** The number of keys that will be forgotten. */
   passing: number
@@ -53,12 +53,12 @@ export interface UsedKeysInit {
 
 export class UsedKeys {
   readonly #init: UsedKeysInit
-  /** By public key. */
+  /** The keys of each member, by its public key. */
   readonly #authors = new Map<ByteText, Author>()
   /** The latest deadline that counts as passed. It never falls. */
   #passedMs = 0
 
-  /** `table` is a result of {@link encode}. */
+  /** Starts empty, or with the keys in `table`, which is a result of {@link encode}. */
   constructor(init: UsedKeysInit, table?: RlpList) {
     this.#init = init
     if (table === undefined) return
@@ -91,7 +91,7 @@ export class UsedKeys {
     this.#passedMs = Math.max(this.#passedMs, deadlineMs)
   }
 
-  /** The part of its room that the keys of an author fill which are kept for good. */
+  /** The fraction of an author's limit that is filled by its keys that are kept for good. */
   fillOf(author: ByteText): number {
     return (this.#authors.get(author)?.sets.get(NEVER)?.size ?? 0) / this.#init.keysMax
   }
@@ -123,7 +123,7 @@ export class UsedKeys {
     }
   }
 
-  /** `[passed deadline, [[public key, [[end of the period or 0, fingerprints], …]], …]]` */
+  /** Encodes the used keys as `[passed deadline, [[public key, [[end of the period or 0, fingerprints], …]], …]]`. */
   encode(): Uint8Array {
     const rows = [...this.#authors].map(([name, { sets }]) => {
       const periods = [...sets].map(([endMs, set]) =>

@@ -23,7 +23,7 @@ import { hasBundles, type LogState } from './log-state.ts'
 import { STEP_HEAD_BYTES } from './member-votes.ts'
 import { PlainPool } from './plain-pool.ts'
 
-/** A member sends its next bundle when it has committed the last one, which this member may not have yet. */
+/** How many bundles of one member may wait. A member sends its next bundle when it has committed the last one, which this member may not have yet. */
 const SEQUENCES_AHEAD = 2
 /** Room for the signature of a bundle and for its encoding. */
 const ENVELOPE_BYTES_MAX = 1 << 17
@@ -50,9 +50,9 @@ export class ValuePool {
   readonly #waiting = new Map<string, Transaction>()
   readonly #valid = new WeakSet<Transaction>()
   readonly #added = new Emitter<Transaction>()
-  /** The last transaction of each member that had its turn and was refused. */
+  /** For each member, the last transaction that was next in its sequence and was refused. */
   readonly #refused = new Map<NodeId, HashText>()
-  /** `undefined` once the log has a bundle. */
+  /** The pool of plain values, or `undefined` once the log has a bundle. */
   #plain: PlainPool | undefined
 
   constructor(init: ValuePoolInit) {
@@ -60,7 +60,7 @@ export class ValuePool {
     this.#plain = new PlainPool(init.isValid)
   }
 
-  /** Ignores a transaction that cannot be ordered. Throws a typed error for a malformed bundle. */
+  /** Adds a member's transaction, unless it cannot be ordered. Throws a typed error for a malformed bundle. */
   add(transaction: Transaction, from: NodeId): void {
     const isAdded = isBundle(transaction)
       ? this.#addBundle(transaction, from)
@@ -99,7 +99,7 @@ export class ValuePool {
     return this.#nextBundles().length || (this.#plain?.size ?? 0)
   }
 
-  /** A batch has bundles or plain values, never both. */
+  /** The transactions for the next batch: bundles or plain values, never both. */
   fetch(limit: number): readonly Transaction[] {
     if (this.#init.isHeld()) return []
     const bundles = this.#nextBundles()
@@ -127,12 +127,12 @@ export class ValuePool {
     return this.#added.on((transaction) => listener(transaction, undefined))
   }
 
-  /** The engine keeps the values that it has requested for a proposal. */
+  /** Does nothing, because the engine keeps the values that it has requested for a proposal. */
   import(): ImportResult {
     return { status: 0, reason: '' }
   }
 
-  /** Values are not executed, so none needs too much work. */
+  /** Does nothing: values are not executed, so none needs too much work. */
   dropForWork(): void {}
 
   hasCppMembers(): boolean {
@@ -178,7 +178,7 @@ export class ValuePool {
     return [...this.#waiting.values()].filter((one) => this.#distance(bundles.read(one)) === 1)
   }
 
-  /** It is 1 for the next bundle of a member, and less for one that can never be ordered. */
+  /** How far a bundle is ahead of its author's last ordered one: 1 for the next bundle, and less for one that can never be ordered. */
   #distance({ author, sequence }: Pick<Bundle, 'author' | 'sequence'>): number {
     return sequence - (this.#init.state().members.get(author)?.sequence ?? Infinity)
   }

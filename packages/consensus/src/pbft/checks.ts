@@ -15,7 +15,7 @@ export const HEIGHTS_AHEAD = 2
 /** Prepares for views up to this many rounds of all leaders ahead are kept. */
 const VIEW_ROUNDS_AHEAD = 2
 
-/** `later`: the message may become valid when view, height or lock change. */
+/** The result of checking a message. With `later`, it may become valid when view, height or lock change. */
 export type Verdict =
   | { readonly type: 'good' }
   | { readonly type: 'later' }

@@ -92,7 +92,7 @@ function bodyItems(body: SignedBody): Uint8Array[] {
   ]
 }
 
-/** Sign vote, commit vote or view change. */
+/** Encodes a sign vote, a commit vote or a view change. */
 export function encodeBody(body: SignedBody): Uint8Array {
   return wrap(...bodyItems(body))
 }
@@ -128,7 +128,7 @@ export function decodePrepare(bytes: Uint8Array): PrepareBody {
   })
 }
 
-/** GetMissedTxs (protocol/pbft §6). */
+/** Encodes the request for missing transactions, GetMissedTxs (protocol/pbft §6). */
 export function encodeTransactionsRequest(request: TransactionsRequest): Uint8Array {
   return encodeList([
     encodeInteger(request.height),
@@ -157,7 +157,7 @@ export function decodeTransactionsRequest(bytes: Uint8Array): TransactionsReques
   })
 }
 
-/** MissedTxs (protocol/pbft §6). */
+/** Encodes the answer with the requested transactions, MissedTxs (protocol/pbft §6). */
 export function encodeTransactionsAnswer(answer: TransactionsAnswer): Uint8Array {
   return encodeList([
     encodeInteger(answer.height),

@@ -28,7 +28,7 @@ export function commitProofOf(
   return bound.length < quorum ? undefined : { proposalHash, commits: bound }
 }
 
-/** Never throws: returns whether the bytes are a valid proof. */
+/** Whether the bytes are a valid commit proof. Never throws. */
 export function provesCommit(
   bytes: Uint8Array,
   place: { readonly height: number; readonly hash: HashText },

@@ -8,10 +8,10 @@ import type { HashText, RlpList, Transaction } from '@bcos-ts/protocol'
 const HASH_BYTES = 32
 const ITEM_BYTES = 1 + HASH_BYTES
 const ITEM_HEADER = 0x80 + HASH_BYTES
-/** The limit of every RLP list. */
+/** The most items that any RLP list may have. */
 const COUNT_MAX = 1_048_576
 
-/** The content of the list. */
+/** The encoded hashes of these transactions: the content of the RLP list, without its header. */
 export function hashItemsOf(transactions: readonly Transaction[]): Uint8Array {
   const items = new Uint8Array(ITEM_BYTES * transactions.length).fill(ITEM_HEADER)
   const view = new DataView(items.buffer)
@@ -19,7 +19,7 @@ export function hashItemsOf(transactions: readonly Transaction[]): Uint8Array {
   return items
 }
 
-/** Reads the list at `index` in both forms. Throws a RangeError if it contains anything else. */
+/** Reads the list of hashes at `index`, as bytes and as texts. Throws a RangeError if it contains anything else. */
 export function readHashList(
   outer: RlpList,
   index: number,

@@ -43,7 +43,7 @@ function assertRound({ round, lock }: PbftState): void {
   assert(lock?.proposal.hash === round.proposal.hash, 'a commit vote needs a lock')
 }
 
-/** At the time of the decision its votes are present. Afterwards a voter may enter a later view. */
+/** Asserts that each decision has the votes of a quorum. Only the step that decides is checked, because a voter may enter a later view afterwards. */
 function assertQuorums(before: PbftState, after: PbftState): void {
   const { round, committee } = after
   if (round?.isCommitSent !== true) return
@@ -58,7 +58,7 @@ function assertQuorums(before: PbftState, after: PbftState): void {
   }
 }
 
-/** The number of sealers limits memory, whatever peers send. */
+/** Asserts that the number of sealers limits the memory of the state, whatever peers send. */
 function assertBounds(state: PbftState): void {
   const { committee, head, votes, viewChanges, future } = state
   assert(future.length <= FUTURE_PREPARES_MAX, 'the number of kept prepares is limited')
@@ -116,7 +116,7 @@ function assertOrder(before: PbftState, state: PbftState, effects: readonly Pbft
   }
 }
 
-/** A repeated vote was persisted before it was first sent. The step that repeats it may leave the view. */
+/** Asserts that a repeated vote was persisted before it was first sent. The step that repeats it may leave the view. */
 function assertSaidBefore(
   states: readonly PbftState[],
   effect: Extract<PbftEffect, { type: 'sendSign' | 'sendCommit' }>,

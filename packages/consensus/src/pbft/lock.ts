@@ -31,7 +31,7 @@ export function lockOf(state: PbftState, round: Round): Lock | undefined {
   }
 }
 
-/** What must be persisted for the current state. */
+/** Adds the effect that persists the votes of the current state. */
 export function persistVotes(draft: Draft): void {
   const { view, voted, lock } = draft.state
   const height = consensusHeight(draft.state)
@@ -47,8 +47,8 @@ export function offerLock(draft: Draft, to: number): void {
 }
 
 /**
- * Proof of a later quorum replaces this node's lock. Proof of an earlier one is answered with this node's lock. Returns
- * `true` when the lock changed.
+ * Handles a lock proof. That of a later quorum replaces this node's lock, and that of an earlier one is answered with this node's lock.
+ * Returns `true` when the lock changed.
  */
 export function onLockProof(draft: Draft, event: LockProofEvent): boolean {
   const { state } = draft
@@ -65,7 +65,8 @@ export function onLockProof(draft: Draft, event: LockProofEvent): boolean {
 }
 
 /**
- * A later quorum for another proposal proves that this node's proposal was never committed. This node leaves its round.
+ * The round after a new lock. A later quorum for another proposal proves that this node's proposal was never committed, so this node leaves
+ * its round.
  */
 function roundUnder(lock: Lock, round: Round | undefined): Round | undefined {
   const isOvertaken = round?.isCommitSent === true && round.proposal.hash !== lock.proposal.hash

@@ -13,7 +13,7 @@ export const PbftPacketType = {
   prepareMention: 4,
   /** Requests an announced prepare, in the same encoding. */
   prepareWanted: 5,
-  /** Delivers it as a packet with a complete block. */
+  /** Delivers a requested prepare, as a packet with a complete block. */
   wantedPrepare: 6,
 } as const
 
@@ -23,9 +23,9 @@ export const PacketId = {
   sign: 1,
   commit: 2,
   viewChange: 3,
-  /** Only between nodes of this implementation. See {@link LockProof}. */
+  /** A {@link LockProof}. It is sent only between nodes of this implementation. */
   lockProof: 32,
-  /** The same with a proposal by hashes, for proposals that are too large to send on every view change. */
+  /** A lock proof with a proposal by hashes, for proposals that are too large to send on every view change. */
   lockProofByHashes: 33,
 } as const
 
@@ -37,7 +37,7 @@ export interface Envelope {
   readonly packetId: number
   /** How many more times the packet may be forwarded, 0 to 127. */
   readonly ttl: number
-  /** The proposal has no transactions. This flag is not signed and must not be trusted. */
+  /** Says that the proposal has no transactions. This flag is not signed and must not be trusted. */
   readonly isEmptyBlock: boolean
   readonly data: Uint8Array
   /** Sealers that the sender cannot reach; `undefined` in the plain form. */
@@ -55,7 +55,7 @@ export interface Proposal {
   readonly header: BlockHeader
   /** Transaction hashes, in order. */
   readonly transactionHashes: readonly HashText[]
-  /** `undefined` while transactions are missing. */
+  /** The proposed block, or `undefined` while transactions are missing. */
   readonly block: Block | undefined
 }
 

@@ -9,7 +9,7 @@ import { consensusHeight, type Link, type PbftState, type PeersEvent } from './s
 import { isQuorumReachable } from './timing.ts'
 import { votesForRound } from './votes.ts'
 
-/** Sends everything to a sealer that connects. When a quorum is connected again, timeouts start anew. */
+/** Sends this node's lock, view, proposal and votes to a sealer that connects. When a quorum is connected again, timeouts start anew. */
 export function onPeers(draft: Draft, event: PeersEvent): void {
   const { state, nowMs } = draft
   for (const index of event.stopped ?? [])
@@ -24,7 +24,7 @@ export function onPeers(draft: Draft, event: PeersEvent): void {
   }
 }
 
-/** `undefined` when nothing has changed. */
+/** The connections to the sealers after this event, or `undefined` when nothing has changed. */
 function linksAfter(
   { committee, links }: PbftState,
   { connected, nowMs }: PeersEvent,
@@ -39,7 +39,7 @@ function linksAfter(
   return isSame ? undefined : next
 }
 
-/** Everything that one sealer needs to continue: lock, view, proposal and votes of this node. */
+/** Sends one sealer everything that it needs to continue: lock, view, proposal and votes of this node. */
 export function tellPosition(draft: Draft, to: number, itsView = 0): void {
   const { head, toView } = draft.state
   update(draft, { toldAtMs: new Map(draft.state.toldAtMs).set(to, draft.nowMs) })

@@ -58,7 +58,7 @@ export function encodeWholeProposal(block: Block, suite: CryptoSuite): Uint8Arra
   return bytes
 }
 
-/** A larger proposal is repeated by hashes, because the other sealers have most of its transactions. */
+/** The largest proposal that is repeated whole. A larger one is repeated by hashes, because the other sealers have most of its transactions. */
 const REPEATED_BYTES_MAX = 65_536
 
 export function isLarge({ transactions }: Block): boolean {
@@ -70,7 +70,7 @@ export function isLarge({ transactions }: Block): boolean {
   return false
 }
 
-/** `[header, [hash, …], header hash]`. Recordings show that empty proposals use this form too. */
+/** Encodes a proposal by hashes: `[header, [hash, …], header hash]`. Recordings show that empty proposals use this form too. */
 export function encodeHashedProposal(proposal: Proposal): Uint8Array {
   const { header, block, transactionHashes, hash } = proposal
   const hashes = block
@@ -88,7 +88,7 @@ export interface ProposalTerms {
 }
 
 /**
- * Decodes either form. Also checks what C++ nodes do not: the header has the announced hash (W7), and the transactions
+ * Decodes a proposal, whole or by hashes. Also checks what C++ nodes do not: the header has the announced hash (W7), and the transactions
  * root matches the transactions (W13). Throws {@link InvalidPacketError}.
  */
 export function decodeProposal(
@@ -117,13 +117,14 @@ export function decodeProposal(
   return proposal
 }
 
-/** The hash that a proposal names, in either form. Throws for malformed bytes. */
+/** The hash that an encoded proposal names, whether it is whole or by hashes. Throws for malformed bytes. */
 export function announcedHash(bytes: Uint8Array): HashText {
   return toHex(decodeList(bytes).fixed(2, 32))
 }
 
 /**
- * Before 2.2 the root covers the complete list of transactions, so it can be checked only when all of them are known.
+ * Whether the transactions root is right, as far as it can be checked. Before 2.2 it covers the complete list of transactions, so all of
+ * them must be known.
  */
 export function hasListRoot(
   { header, block }: Pick<Proposal, 'header' | 'block'>,

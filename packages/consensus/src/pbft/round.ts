@@ -21,7 +21,7 @@ import {
 import { currentLeader, passTurn } from './view-change.ts'
 import { votesForRound, withVote } from './votes.ts'
 
-/** Prepares kept for later views and heights (protocol/pbft §5 step 1). */
+/** The most prepares that are kept for later views and heights (protocol/pbft §5 step 1). */
 export const FUTURE_PREPARES_MAX = 10
 
 /** Accepts a prepare with valid signatures, keeps it for later, or drops it. */
@@ -103,7 +103,7 @@ function execute(draft: Draft, proposal: CompleteProposal): void {
   })
 }
 
-/** Requests from the proposer first, then from the other sealers in turn (protocol/pbft §6). */
+/** Requests the missing transactions from the proposer first, then from the other sealers in turn (protocol/pbft §6). */
 export function requestTransactions(draft: Draft): void {
   const { round, committee } = draft.state
   if (round === undefined || round.stage !== 'fetching') return
@@ -179,7 +179,10 @@ export function isTurnToSealEarly({ committee, head, round, early }: PbftState):
   return isNext && committee.quorum > 1 && round?.stage === 'executed' && early === undefined
 }
 
-/** Safety needs no rule for this: the others judge the proposal when they have its parent, as they do with any other. */
+/**
+ * Proposes the next block before its parent is committed. Safety needs no rule for this: the others judge the proposal when they have its
+ * parent, as they do with any other.
+ */
 function proposeEarly(draft: Draft, proposal: CompleteProposal): void {
   const { state } = draft
   const { number: height, parentHash } = proposal.header

@@ -47,7 +47,7 @@ export interface Execution {
 /** The proposal of the current view, from its arrival to its commit (protocol/pbft §5). */
 export interface Round {
   readonly view: number
-  /** The sealer that proposed it in this view. */
+  /** The index of the sealer that made the proposal in this view. */
   readonly index: number
   readonly proposal: Proposal
   readonly stage: 'fetching' | 'executing' | 'executed' | 'failed' | 'committing'
@@ -68,9 +68,9 @@ export interface Lock {
   readonly view: number
   readonly proposal: CompleteProposal
   readonly executedHash: HashText
-  /** Empty for a lock that was taken over from a C++ node, which stores neither them nor `executedHash`. */
+  /** The sign votes of the quorum. Empty for a lock that was taken over from a C++ node, which stores neither them nor `executedHash`. */
   readonly signs: readonly Vote[]
-  /** All sign votes are bound to this proposal, so the lock can be proven to others. */
+  /** Whether all sign votes are bound to this proposal, so that the lock can be proven to others. */
   readonly isProvable: boolean
 }
 
@@ -79,7 +79,7 @@ export interface DurableVotes {
   readonly height: number
   /** A view that this node has entered. It has signed in no later one. */
   readonly view: number
-  /** The only proposal that this node signs in that view; `undefined` before its vote. */
+  /** The only proposal that this node signs in the stored view; `undefined` before its vote. */
   readonly signed: HashText | undefined
   readonly lock: Lock | undefined
 }
@@ -93,7 +93,7 @@ export interface PbftState {
   readonly head: Head
   /** `consensus_timeout` of the system configuration. */
   readonly consensusTimeoutMs: number
-  /** C++ sealers are expected. See `cpp-sealers.ts`. */
+  /** Whether C++ sealers are expected. See `cpp-sealers.ts`. */
   readonly hasCppMembers: boolean
   /** The sealers whose last vote or view change had no binding. */
   readonly cppSealers: ReadonlySet<number>
@@ -164,7 +164,7 @@ export interface ViewChangeEvent extends Timed {
   readonly change: ViewChange
   /** Index of the sealer that delivered the message. Differs from `index` for forwarded messages. */
   readonly from: number
-  /** `false` for the request of a C++ node. @default true */
+  /** Whether the request has a binding, which that of a C++ node lacks. @default true */
   readonly isBound?: boolean
 }
 
@@ -245,9 +245,9 @@ export type PbftEffect =
       readonly height: number
       readonly view: number
       readonly proposal: CompleteProposal
-      /** A new leader proposes a locked proposal again, complete and with its own signatures. */
+      /** Whether a new leader proposes a locked proposal again, complete and with its own signatures. */
       readonly isAgain: boolean
-      /** `undefined`: all sealers. */
+      /** The index of the receiver, or `undefined` for all sealers. */
       readonly to: number | undefined
     }
   | {
@@ -266,9 +266,9 @@ export type PbftEffect =
   | {
       readonly type: 'sendSign'
       readonly vote: Vote
-      /** Repeats a message whose vote is already persisted. */
+      /** Whether this repeats a message whose vote is already persisted. */
       readonly isAgain: boolean
-      /** `undefined`: all sealers. */
+      /** The index of the receiver, or `undefined` for all sealers. */
       readonly to: number | undefined
     }
   | {
@@ -285,7 +285,7 @@ export type PbftEffect =
       readonly type: 'sendViewChange'
       readonly change: ViewChange
       readonly to: number | undefined
-      /** The receiver may be in an earlier view, so it also gets the signed requests of the other sealers. */
+      /** Whether the receiver also gets the signed requests of the other sealers, because it may be in an earlier view. */
       readonly withProof?: boolean
     }
   | {

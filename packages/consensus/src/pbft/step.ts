@@ -43,7 +43,7 @@ export interface PbftInit {
   readonly nowMs: number
   /** Votes on disk when the node started. */
   readonly restored: DurableVotes | undefined
-  /** C++ sealers are expected, so votes without a binding count. @default false */
+  /** Whether C++ sealers are expected, so that votes without a binding count. @default false */
   readonly hasCppMembers?: boolean
 }
 
@@ -86,7 +86,7 @@ export function startPbft(init: PbftInit): Transition {
   return { state: draft.state, effects: draft.effects }
 }
 
-/** The complete protocol. */
+/** Applies one event to a state of PBFT, and returns the next state with its effects. This is the complete protocol. */
 export function step(state: PbftState, event: PbftEvent): Transition {
   const draft: Draft = { state, effects: [], nowMs: event.nowMs }
   if (event.type === 'head') onHead(draft, event)

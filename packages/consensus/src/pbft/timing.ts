@@ -16,7 +16,7 @@ const ROUND_TIMEOUT_MAX_MS = 120_000
 export const CHANGE_CYCLE_MAX = 20
 /** Wait before missing transactions are requested from another sealer. Doubles with every request. */
 export const FETCH_RETRY_MS = 500
-/** Longest such wait. Megabytes take seconds to arrive, and every request transfers them again. */
+/** The longest wait before missing transactions are requested again. Megabytes take seconds to arrive, and every request transfers them again. */
 const FETCH_RETRY_MAX_MS = 30_000
 /** A sealer that still asks for this node's view after this time has missed the view change. */
 export const CATCH_UP_AFTER_MS = 500

@@ -13,8 +13,8 @@ import { CHANGE_CYCLE_MAX, isLeaderSilent, isTimeUsedUp } from './timing.ts'
 import { votesFromView } from './votes.ts'
 
 /**
- * The view has timed out: asks for the next one. Without a quorum it repeats that request. A request for a far view would
- * stay valid after the outage, and a malicious sealer could pair it with its own to choose each view up to that one.
+ * Asks for the next view after a timeout. Without a quorum it repeats that request. A request for a far view would stay valid after the
+ * outage, and a malicious sealer could pair it with its own to choose each view up to that one.
  */
 export function timeOut(draft: Draft): void {
   const { round, view, changeCycle, viewTimeouts } = draft.state
@@ -47,8 +47,8 @@ export function passTurn(draft: Draft): void {
 }
 
 /**
- * A view change request is not binding: the node may still lock and commit in its current view, or enter a lower view
- * than it asked for. It does not have to be persisted.
+ * Sends a view change request. It is not binding: the node may still lock and commit in its current view, or enter a lower view than it
+ * asked for. So it does not have to be persisted.
  */
 function askForView(draft: Draft, toView: number): void {
   const { state, nowMs } = draft
@@ -98,7 +98,7 @@ function requestsAtHead({ head, viewChanges }: PbftState): ViewChange[] {
   )
 }
 
-/** More than f sealers ask for higher views. At least one of them is honest, so this node joins (the f + 1 rule). */
+/** Joins the view change when more than f sealers ask for higher views, because at least one of them is honest (the f + 1 rule). */
 function followMinority(draft: Draft): boolean {
   const { state } = draft
   const above = requestsAtHead(state)
@@ -130,9 +130,9 @@ function enterView(draft: Draft, view: number): void {
 }
 
 /**
- * A node stores its view once in each round of all leaders, also when it has not voted. After a restart, old requests can
- * then move it only within one round. Without that, a malicious sealer could repeat those of a long idle time, and skip
- * every honest leader.
+ * Whether the next view begins a new round of all leaders. A node stores its view once in each such round, also when it has not voted.
+ * After a restart, old requests can then move it only within one round. Without that, a malicious sealer could repeat those of a long idle
+ * time, and skip every honest leader.
  */
 function isNewRoundOfLeaders({ committee, view }: PbftState, nextView: number): boolean {
   const leaders = committee.working.length

@@ -28,7 +28,7 @@ export function withVote(state: PbftState, kind: VoteKind, vote: Vote): PbftStat
   return new Map(state.votes).set(vote.height, { ...ofHeight, [kind]: ofKind })
 }
 
-/** A bound vote counts only for the kind and the proposal that it was bound to. */
+/** Whether a vote counts for this execution. A bound vote counts only for the kind and the proposal that it was bound to. */
 export function isForExecution(vote: Vote, kind: VoteKind, execution: Execution): boolean {
   const isBoundElsewhere = vote.bond !== undefined && vote.bond !== execution.bonds[kind]
   return vote.hash === execution.hash && !isBoundElsewhere

@@ -21,14 +21,14 @@ export class Abstention {
     this.#heights.set(from, Math.min(height, this.#heights.get(from) ?? height))
   }
 
-  /** The node votes again after this block at the latest, if enough sealers answer. */
+  /** The block after which the node votes again at the latest, if enough sealers answer. */
   get lastBlock(): number {
     return Math.max(0, ...this.#heights.values()) + 1
   }
 
   /**
-   * A confirmed block is in the chain of some sealer, so the chains of all others are enough. Without all of them, a
-   * member of each majority has accepted each confirmed block, so none can be more than one block above their chains.
+   * Whether the node may vote again. A confirmed block is in the chain of some sealer, so the chains of all others are enough. Without all
+   * of them, a member of each majority has accepted each confirmed block, so none can be more than one block above their chains.
    */
   isOver({ committee, quorum, head }: RaftState): boolean {
     const { sealers, self } = committee
@@ -38,7 +38,10 @@ export class Abstention {
   }
 }
 
-/** Followers send only to their leader. Every sealer answers this trial for term 0, and refuses it without an effect. */
+/**
+ * A trial for term 0, which every sealer answers, and refuses without an effect. It makes followers speak, which otherwise send only to
+ * their leader.
+ */
 export function pollOf(state: RaftState): VoteRequest {
   return {
     type: 'voteRequest',

@@ -19,7 +19,7 @@ import { type Common, NO_HASH, type RaftMessage, RaftMessageType, VoteFlag } fro
 const HASH_BYTES = 32
 /** All nodes write only the low 32 bits of a number. */
 const NUMBER_BYTES = 4
-/** This is sent in place of zero, on which a C++ leader commits a block that no follower has (protocol/raft §4). */
+/** The hash that a follower sends when it has accepted no block. On zero, a C++ leader commits a block that no follower has (protocol/raft §4). */
 const NOTHING_ACCEPTED: HashText = 'ff'.repeat(HASH_BYTES)
 
 /** The position of `sequences` in each message, after all other items that a C++ node does not send. */
@@ -31,7 +31,7 @@ export function encodeForPeers(message: RaftMessage): Uint8Array {
   return encodeRaftMessage(hasNothing ? { ...message, acceptedHash: NOTHING_ACCEPTED } : message)
 }
 
-/** The type, then the record as a byte string, without a list around them. */
+/** Encodes a Raft message: the type, then the record as a byte string, without a list around them. */
 export function encodeRaftMessage(message: RaftMessage): Uint8Array {
   const { index, term, height, blockHash, sequences } = message
   const common = [encodeLow32(index), encodeLow32(term), encodeLow32(height), hashItem(blockHash)]
@@ -67,7 +67,7 @@ function ownItems(message: RaftMessage): readonly Uint8Array[] {
   }
 }
 
-/** Throws an `InvalidPacketError` for anything malformed, and for values that no working sealer sends. */
+/** Decodes a Raft message. Throws an `InvalidPacketError` for anything malformed, and for values that no working sealer sends. */
 export function decodeRaftMessage(bytes: Uint8Array): RaftMessage {
   try {
     const packet = decodeSequence(bytes)
@@ -140,7 +140,7 @@ function readRecord(type: number, record: RlpList): RaftMessage {
 }
 
 /**
- * C++ candidates do not say in which term they accepted their block. The latest possible term is that of their last
+ * Reads a vote request. C++ candidates do not say in which term they accepted their block. The latest possible term is that of their last
  * leader, or that of the request if their term has gone down since.
  */
 function readRequest(record: RlpList, { height, term }: Pick<Common, 'height' | 'term'>) {

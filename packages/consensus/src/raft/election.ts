@@ -16,7 +16,7 @@ import {
 } from './timing.ts'
 
 /**
- * A higher term makes this node a follower and ends its obligations of lower terms. It does not delay the own trial:
+ * Adopts a higher term, which makes this node a follower and ends its obligations of lower terms. It does not delay the own trial:
  * candidates that cannot win would otherwise keep out a node that can.
  */
 export function adoptTerm(draft: RaftDraft, term: number): void {
@@ -54,7 +54,7 @@ export function tryOut(draft: RaftDraft): void {
   draft.effects.push({ type: 'broadcast', message: requestOf(draft.state, true) })
 }
 
-/** Nobody waits for a leader that is known to be gone. The followers try one after the other, so that no votes are split. */
+/** Replaces a leader that is known to be gone, without the usual wait. The followers try one after the other, so that no votes are split. */
 export function onVacancy(draft: RaftDraft, gone: number | undefined): void {
   const { role, leader, committee, deadlineMs } = draft.state
   if (role !== 'follower' || leader !== gone) return
@@ -79,7 +79,7 @@ function stand(draft: RaftDraft, voters: readonly number[] = []): void {
   requestVotes(draft)
 }
 
-/** A candidate repeats its request, so that its voters wait for it although disks or links are slow. */
+/** Sends the candidate's request for votes. A candidate repeats it, so that its voters wait for it although disks or links are slow. */
 export function requestVotes(draft: RaftDraft): void {
   update(draft, { heartbeatAtMs: draft.nowMs + HEARTBEAT_MS })
   draft.effects.push({ type: 'broadcast', message: requestOf(draft.state, false) })
@@ -114,7 +114,7 @@ export function onVoteRequest(draft: RaftDraft, from: number, request: VoteReque
   draft.effects.push({ type: 'answer', to: from, message })
 }
 
-/** Returns the vote without casting it. */
+/** The answer that this node would give to a request for votes, without casting the vote. */
 function judge({ state, nowMs }: RaftDraft, request: VoteRequest): number {
   if (isLoyal(state, request, nowMs)) return VoteFlag.leaderKnown
   if (request.term < state.term) return VoteFlag.rejected
@@ -124,7 +124,7 @@ function judge({ state, nowMs }: RaftDraft, request: VoteRequest): number {
   return isUpToDate(state, request) ? VoteFlag.firstVote : VoteFlag.outdated
 }
 
-/** A node stays with its leader as long as it hears it. It supports no trial against the candidate that has its vote either. */
+/** Whether this node stays with its leader, as it does while it hears it. It supports no trial against the candidate that has its vote either. */
 function isLoyal(state: RaftState, { candidate, isTrial }: VoteRequest, nowMs: number): boolean {
   if (state.role === 'leader') return true
   const chosen = state.leader ?? (isTrial ? state.votedFor : undefined)
@@ -132,8 +132,8 @@ function isLoyal(state: RaftState, { candidate, isTrial }: VoteRequest, nowMs: n
 }
 
 /**
- * A leader must have every block that a majority may have accepted. The candidate therefore needs more blocks than this
- * node, or the same number and an uncommitted block that was accepted no earlier.
+ * Whether the candidate's chain is recent enough. A leader must have every block that a majority may have accepted. The candidate therefore
+ * needs more blocks than this node, or the same number and an uncommitted block that was accepted no earlier.
  */
 function isUpToDate(
   { head, entry }: RaftState,
@@ -189,7 +189,10 @@ export function onVoteResponse(draft: RaftDraft, from: number, response: VoteRes
   else beginLeading(draft)
 }
 
-/** The votes may be split, so a candidate no longer waits long. A C++ node refuses the repetition of a granted request. */
+/**
+ * Shortens a candidate's wait after a refusal, because the votes may be split. That of a supporter does not count: a C++ node refuses the
+ * repetition of a granted request.
+ */
 function onRefusal(draft: RaftDraft, from: number, { term }: VoteResponse): void {
   const { state } = draft
   if (term !== state.term || state.supporters.has(from) || state.isRefused === true) return

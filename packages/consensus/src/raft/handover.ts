@@ -10,7 +10,7 @@ import { HEARTBEAT_MS } from './timing.ts'
 
 /** A connected sealer counts as absent after so many checks without a message, which take three seconds. */
 const SILENT_CHECKS = 3000 / HEARTBEAT_MS
-/** A node that has to lead again keeps the lead for this time, because the C++ sealer may be unable to lead. */
+/** How long a node keeps the lead when it gets it back after a handover. The C++ sealer may be unable to lead. */
 const PAUSE_MS = 30_000
 
 export interface HandoverHost {
@@ -20,7 +20,10 @@ export interface HandoverHost {
   readonly cppSealers: () => readonly NodeId[]
 }
 
-/** Applies only to two bcos-ts sealers and one C++ sealer, because a C++ leader with a C++ follower can fork a group. */
+/**
+ * Decides when a leader hands the lead to a C++ sealer. It does so only with two bcos-ts sealers and one C++ sealer, because a C++ leader
+ * with a C++ follower can fork a group.
+ */
 export class Handover {
   readonly #host: HandoverHost
   readonly #silences = new Map<NodeId, number>()
@@ -35,7 +38,10 @@ export class Handover {
     if (this.#last?.absent === from) this.#last = undefined
   }
 
-  /** Counts checks instead of time, so that a pause of this node is no silence of the others. Only a leader gets answers. */
+  /**
+   * Counts the silence of each sealer in checks instead of time, so that a pause of this node is no silence of the others. Only a leader
+   * gets answers.
+   */
   noteCheck({ role, committee }: RaftState): void {
     if (role !== 'leader') return this.#silences.clear()
     for (const id of committee.sealers) this.#silences.set(id, (this.#silences.get(id) ?? 0) + 1)

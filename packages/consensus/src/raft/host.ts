@@ -11,7 +11,7 @@ export interface RaftHost extends Omit<PbftHost, 'keys'> {
    * Default false: the node first waits for the blocks of the others.
    */
   readonly abandonsLostVotes?: boolean
-  /** This node has learnt of a new leader, which may be itself. */
+  /** Called when this node has learnt of a new leader, which may be itself. */
   readonly onLeader?: () => void
 }
 
@@ -23,5 +23,5 @@ export interface RaftOptions {
   readonly isPaceAutomatic?: boolean
 }
 
-/** Applies to every option that the caller of a Raft engine leaves out. */
+/** The value of each option that the caller of a Raft engine leaves out. */
 export const RAFT_DEFAULTS: RaftOptions = { minBlockGenerationMs: 500 }

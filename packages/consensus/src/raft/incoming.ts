@@ -18,8 +18,8 @@ interface ReadingContext {
 }
 
 /**
- * The connection determines the sender: a message in another node's name gives `undefined`. Throws a typed error for
- * malformed bytes.
+ * Decodes a packet into an event. The connection determines the sender: a message in another node's name gives `undefined`. Throws a typed
+ * error for malformed bytes.
  */
 export function readRaftPacket(
   context: ReadingContext,

@@ -26,7 +26,7 @@ export function assertRaftStep(before: RaftState, { state, effects }: RaftTransi
   }
 }
 
-/** A new term, vote or acceptance is persisted before anything is sent. */
+/** Asserts that a new term, vote or acceptance is persisted before anything is sent. */
 function assertKept(before: RaftState, state: RaftState, effects: readonly RaftEffect[]): void {
   const isEntryNew =
     state.entry !== undefined &&

@@ -20,7 +20,7 @@ export class Keepalive {
     this.#send = send
   }
 
-  /** The message must have no block. */
+  /** Keeps a message as the sign of life to repeat. It must have no block. */
   note(to: readonly NodeId[], message: RaftMessage): void {
     this.#last = { to, message }
   }

@@ -10,10 +10,10 @@ import type { NodeId } from '@bcos-ts/protocol'
 const KEY_BYTES = 8
 const SEQUENCE_BYTES = 6
 export const SEQUENCE_ENTRY_BYTES: number = KEY_BYTES + SEQUENCE_BYTES
-/** A higher number would leave no room for later records. */
+/** The highest sequence number that is accepted. A higher one would leave no room for later records. */
 const SEQUENCE_MAX = 2 ** 47
 
-/** The ids of an orderer's members differ only at their end. */
+/** The end of a node id, which identifies a sealer here: the ids of an orderer's members differ only at their end. */
 const keyOf = (id: NodeId): string => id.slice(-2 * KEY_BYTES)
 
 /** The highest known sequence number of each sealer. An encoded entry is the end of a node id, then the number. */

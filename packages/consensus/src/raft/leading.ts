@@ -33,14 +33,14 @@ export function beginLeading(draft: RaftDraft): void {
   concludeAcceptances(draft)
 }
 
-/** The heartbeat that the timer asks for. */
+/** Sends the heartbeat that is due by the timer. */
 export function beatOnTime(draft: RaftDraft): void {
   forgetSilentAhead(draft)
   if (isTurnToSealRaft(draft.state)) noteCalm(draft)
   beat(draft)
 }
 
-/** A member that has reported more blocks and then fallen silent must not keep the leader from sealing for good. */
+/** Forgets each member that has reported more blocks and then fallen silent. It must not keep the leader from sealing for good. */
 function forgetSilentAhead(draft: RaftDraft): void {
   const { state, nowMs } = draft
   const sinceMs = nowMs - majorityTimeoutMs(state)
@@ -72,7 +72,7 @@ export function beat(draft: RaftDraft): void {
   draft.effects.push({ type: 'sendHeartbeat', message, entry, entryTo })
 }
 
-/** A leader stays in office as long as it hears a majority. */
+/** Extends the leader's time in office, which lasts as long as it hears a majority. */
 function renewOffice(draft: RaftDraft): void {
   const { state, nowMs } = draft
   const { committee, members, quorum, deadlineMs } = state
@@ -84,7 +84,7 @@ function renewOffice(draft: RaftDraft): void {
   update(draft, { deadlineMs: Math.max(deadlineMs, majorityAtMs + majorityTimeoutMs(state)) })
 }
 
-/** The answers of these followers wait behind other data. */
+/** Counts these followers as heard, because their answers wait behind other data that is arriving. */
 export function hearFollowers(draft: RaftDraft, from: readonly number[]): void {
   const members = new Map(draft.state.members)
   for (const index of from) {
@@ -138,7 +138,7 @@ export function onHeartbeatResponse(
   } else if (needsEntry(draft.state, from)) beat(draft)
 }
 
-/** A block that a majority has persisted in this term is committed: every later leader has it. */
+/** Commits a block that a majority has persisted in this term, because every later leader has it. */
 function concludeAcceptances(draft: RaftDraft): void {
   const { state } = draft
   const { entry, isCommitting, accepted } = state

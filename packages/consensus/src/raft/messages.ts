@@ -14,9 +14,9 @@ export const VoteFlag = {
   leaderKnown: 1,
   lastTermError: 2,
   outdated: 3,
-  /** Would vote for the candidate. Not binding. */
+  /** The voter would vote for the candidate. This answer is not binding. */
   firstVote: 4,
-  /** Has voted for another candidate in this term. */
+  /** The voter has voted for another candidate in this term. */
   discarded: 5,
   granted: 6,
 } as const
@@ -26,7 +26,7 @@ export interface Common {
   /** Index of the sender in the list of sealers. */
   readonly index: number
   readonly term: number
-  /** Hash of the sender's last committed block. */
+  /** Number and hash of the sender's last committed block. */
   readonly height: number
   readonly blockHash: HashText
   /** The sequence numbers of the votes of all sealers, as far as the sender knows them. C++ nodes do not read this item. */

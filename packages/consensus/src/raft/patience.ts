@@ -6,17 +6,17 @@
 import { isMajority, type RaftDraft, update } from './draft.ts'
 import { isRepeating, majorityTimeoutMs } from './timing.ts'
 
-/** A timeout is this much longer than the delay that it has to cover. */
+/** The factor by which a timeout is longer than the delay that it has to cover. */
 const MARGIN = 1.5
 /** One delay lengthens a timeout by at most this factor, because a node that was suspended sees any delay. */
 const GROWTH_MAX = 2
 const PATIENCE_MAX_MS = 180_000
-/** Each calm heartbeat leaves this share of the patience, which so halves in less than two seconds. */
+/** The share of the patience (the lengthened timeout) that remains after each calm heartbeat. It so halves in less than two seconds. */
 const CALM_SHARE = 0.9
-/** Four calm heartbeats, or one second, make up for one failed term. */
+/** What a calm heartbeat takes off the number of failed terms. Four of them, or one second, make up for one term. */
 const CALM_TERMS = 0.25
 
-/** Lengthens the timeouts, so that they cover such a delay. */
+/** Lengthens the timeouts, so that they cover a delay of this length. */
 export function noteDelay(draft: RaftDraft, delayMs: number): void {
   const { state } = draft
   const neededMs = Math.min(
@@ -36,7 +36,7 @@ export function noteGivingUp(draft: RaftDraft): void {
   update(draft, { abandoned: { term: state.term, sinceMs, heard } })
 }
 
-/** A vote or an answer to a heartbeat. If such answers complete a majority too late, the timeout was too short. */
+/** Notes a vote or an answer to a heartbeat. If such answers complete a majority too late, the timeout was too short. */
 export function noteAnswer(draft: RaftDraft, from: number, term: number): void {
   const { abandoned } = draft.state
   if (abandoned === undefined || term > abandoned.term) return
@@ -46,21 +46,21 @@ export function noteAnswer(draft: RaftDraft, from: number, term: number): void {
   if (isComplete) noteDelay(draft, draft.nowMs - abandoned.sinceMs)
 }
 
-/** A heartbeat of a leader that waits for nothing shortens the timeouts. */
+/** Shortens the timeouts after a calm heartbeat: one of a leader that waits for nothing. */
 export function noteCalm(draft: RaftDraft): void {
   const { patienceMs = 0, failedTerms = 0 } = draft.state
   update(draft, { failedTerms: Math.max(0, failedTerms - CALM_TERMS), abandoned: undefined })
   setPatience(draft, CALM_SHARE * patienceMs)
 }
 
-/** A block halves what the timeouts have gained. */
+/** Halves what the timeouts have gained, after a block. */
 export function noteBlock(draft: RaftDraft): void {
   const { patienceMs = 0, failedTerms = 0 } = draft.state
   update(draft, { failedTerms: failedTerms >> 1, abandoned: undefined })
   setPatience(draft, patienceMs / 2)
 }
 
-/** The current wait for a majority changes with its timeout. */
+/** Sets the patience, and moves the end of the current wait for a majority with the new timeout. */
 function setPatience(draft: RaftDraft, patienceMs: number): void {
   const beforeMs = majorityTimeoutMs(draft.state)
   update(draft, { patienceMs: Math.floor(patienceMs) })

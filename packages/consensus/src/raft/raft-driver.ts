@@ -37,16 +37,16 @@ import { raftStep, startRaft } from './step.ts'
 import { HEARTBEAT_MS, raftDeadlineMs } from './timing.ts'
 
 const PACKET_TYPE = 0
-/** A check of the links that comes later than this shows that the node was busy or suspended. */
+/** The delay of a check of the links from which this node counts as having been busy or suspended. */
 const LATE_MS = 100
-/** A shorter overload is not worth an election. */
+/** How long an overload may last before this node gives up the lead. A shorter one is not worth an election. */
 const OVERLOAD_MAX_MS = 3000
-/** After a loss of votes, the sequence skips more numbers than the lost records can have had. */
+/** How many sequence numbers a node skips after a loss of votes: more than the lost records can have had. */
 const SEQUENCE_GAP = 2 ** 32
 
 type Effect<T extends RaftEffect['type']> = Extract<RaftEffect, { readonly type: T }>
 
-/** The node around the pure protocol, and changes to that protocol. */
+/** What a Raft driver needs: the node around the pure protocol, and changes to that protocol. */
 export interface RaftDriverInit {
   readonly host: RaftHost
   readonly options?: Partial<RaftOptions>
@@ -120,7 +120,7 @@ export class RaftDriver implements BuiltInEngine {
     })
   }
 
-  /** Throws `CONSENSUS_VOTES_CORRUPT` when the persisted votes cannot be read. */
+  /** Starts the engine. Throws `CONSENSUS_VOTES_CORRUPT` when the persisted votes cannot be read. */
   async start(): Promise<void> {
     if (this.#loop.isStopping && !(await this.#loop.mayRestart())) return
     if (this.#state !== undefined) return
@@ -215,7 +215,7 @@ export class RaftDriver implements BuiltInEngine {
     this.#loop.wake()
   }
 
-  /** Order of processing: commits, then timeouts, then messages. */
+  /** Starts the next piece of work: commits come first, then timeouts, then messages. */
   #nextWork(): Promise<void> | undefined {
     const state = this.#state
     if (state === undefined) return undefined
@@ -297,7 +297,10 @@ export class RaftDriver implements BuiltInEngine {
       await this.#submit({ type: 'overloaded', ...this.#moment() })
   }
 
-  /** A C++ leader may crash after it has announced a block. C++ followers then wait until another node has that block. */
+  /**
+   * Tells the protocol of a block that a C++ leader has announced, and may have crashed after. C++ followers then wait until another node
+   * has that block.
+   */
   async #checkAnnounced(): Promise<void> {
     const { entry, leader, head } = this.#state ?? {}
     if (entry === undefined || head === undefined || leader !== undefined) return
@@ -315,7 +318,7 @@ export class RaftDriver implements BuiltInEngine {
     await this.#submit({ type: 'handover', ...this.#moment() })
   }
 
-  /** A node without votes to persist stores the numbers of the others by themselves, so that a restart keeps them. */
+  /** Stores the sequence numbers of the other sealers while this node has no votes to persist with them, so that a restart keeps them. */
   async #storeSequences(): Promise<void> {
     const state = this.#state
     const isIdle = this.#sequenceAtCheck === this.#sequence
@@ -341,7 +344,7 @@ export class RaftDriver implements BuiltInEngine {
     this.#isTickDue = true
   }
 
-  /** The node lacks a record that it has written, so a vote could contradict that record. */
+  /** Handles the loss of a record that this node has written, which a new vote could contradict. */
   #onLostVotes(state: RaftState, reason: string): void {
     if (this.#host.abandonsLostVotes === true) return this.#skipLostRecords()
     this.#logger.error(`This node does not vote yet: ${reason}`, {
@@ -366,7 +369,7 @@ export class RaftDriver implements BuiltInEngine {
     this.#send(this.#others(state), pollOf(state))
   }
 
-  /** The node counts its vote in the reported term as cast. */
+  /** Ends the abstention after a loss of votes. The node counts its vote in the reported term as cast. */
   async #resumeVoting(state: RaftState, reportedTerm: number): Promise<void> {
     const term = Math.max(state.term, reportedTerm)
     const record = { term, votedFor: NOT_A_SEALER, entry: state.entry }
@@ -429,7 +432,7 @@ export class RaftDriver implements BuiltInEngine {
     }
   }
 
-  /** The others hear of a record only when no crash can take it back. */
+  /** Writes a record of votes. The others hear of it only when no crash can take it back. */
   async #persist({ record }: Effect<'persist'>, state: RaftState): Promise<undefined> {
     await this.#write(record, state)
     this.#known.raise(this.#host.self, this.#sequence)
@@ -474,7 +477,7 @@ export class RaftDriver implements BuiltInEngine {
     network.multicast(connected, { protocolId: this.#protocolId, packetType: PACKET_TYPE, payload })
   }
 
-  /** Synchronisation may have committed the block first. Then there is nothing to write. */
+  /** Writes the block to the ledger, unless synchronisation has committed it first. */
   async #commit({ proposal, expected }: Effect<'commit'>): Promise<RaftEvent | undefined> {
     const { chain } = this.#host
     const { number } = proposal.header

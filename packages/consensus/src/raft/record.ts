@@ -20,14 +20,14 @@ import type { DurableRaft } from './state.ts'
 const FORMAT = 1
 
 export interface RaftRecord {
-  /** Increases with every record. The highest readable one is valid. */
+  /** The number of this record, which increases with every write. The readable record with the highest number is valid. */
   readonly sequence: number
   readonly kept: DurableRaft
   /** The sequence numbers of the other sealers. A stored record can lack them. */
   readonly sequences?: Uint8Array
 }
 
-/** The bytes end with a checksum, so that a torn record is detected. */
+/** Encodes the record of a Raft node. The bytes end with a checksum, so that a torn record is detected. */
 export function encodeRaftRecord(record: RaftRecord, suite: CryptoSuite): Uint8Array {
   const { sequence, kept, sequences } = record
   const { term, votedFor, entry } = kept
@@ -48,7 +48,7 @@ export function encodeRaftRecord(record: RaftRecord, suite: CryptoSuite): Uint8A
   )
 }
 
-/** `undefined` for a torn record. Throws `PROTOCOL_NEWER_DATA` for a record of a newer release. */
+/** Decodes the record of a Raft node, or returns `undefined` for a torn one. Throws `PROTOCOL_NEWER_DATA` for a record of a newer release. */
 export function decodeRaftRecord(bytes: Uint8Array, suite: CryptoSuite): RaftRecord | undefined {
   const list = openRecord(bytes, suite, FORMAT)
   if (list === undefined) return undefined
@@ -65,7 +65,7 @@ export function decodeRaftRecord(bytes: Uint8Array, suite: CryptoSuite): RaftRec
   return { sequence: list.number(1), kept, ...(list.length > 6 && { sequences: list.bytes(6) }) }
 }
 
-/** A stored record can have any term that a message had, also one above the limit. */
+/** Reads a term from a stored record, which can have any term that a message had, also one above the limit. */
 function termAt(list: RlpList, index: number): number {
   return Math.min(Number(list.bigint(index, 32)), Number.MAX_SAFE_INTEGER)
 }

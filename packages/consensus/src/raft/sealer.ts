@@ -38,7 +38,7 @@ export class RaftSealer {
   readonly #clock: Clock
   readonly #logger: Logger
   readonly #pace = new Pace()
-  /** What remains of a block that was too long. */
+  /** The transactions that remain of a block that was too long, and the number of its parent. */
   #shortened: { readonly parent: number; readonly transactions: readonly Transaction[] } | undefined
   /** Execution result of one proposal at this height. The leader executes its block before it proposes it. */
   #executed: { readonly hash: string; readonly block: ExecutedBlock } | undefined
@@ -88,12 +88,12 @@ export class RaftSealer {
     })
     if (decision.type === 'wait') return { untilMs: decision.untilMs }
     const transactions = pool.fetch(txCountLimit, new Set(), SEALED_BYTES_MAX)
-    // Their senders may rest.
+    // The pool may give none of its transactions, because their senders may rest.
     if (transactions.length === 0) return { untilMs: nowMs + SYNC_POLL_MS }
     return this.#seal(transactions, committee, true)
   }
 
-  /** A majority must not accept a block that cannot be executed: it would block the group permanently. */
+  /** Executes a block and then proposes it. A majority must not accept a block that cannot be executed: it would block the group permanently. */
   #seal(
     transactions: readonly Transaction[],
     committee: RaftState['committee'],
@@ -130,7 +130,7 @@ export class RaftSealer {
     return { proposal, untilMs: Infinity }
   }
 
-  /** `undefined` for a block that cannot be executed. */
+  /** The result of executing a proposal, or `undefined` if it cannot be executed. */
   execute(proposal: CompleteProposal): ExecutedBlock | undefined {
     if (this.#executed?.hash === proposal.hash) return this.#executed.block
     try {

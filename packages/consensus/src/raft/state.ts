@@ -10,7 +10,7 @@ import type { Heartbeat, HeartbeatResponse, VoteRequest, VoteResponse } from './
 
 /** The uncommitted block of the next height. */
 export interface Entry {
-  /** Term in which it was accepted. A new leader accepts it again. */
+  /** The term in which the block was accepted. A new leader accepts it again. */
   readonly term: number
   readonly proposal: CompleteProposal
 }
@@ -23,16 +23,16 @@ export interface DurableRaft {
   readonly entry: Entry | undefined
 }
 
-/** `trial`: asks whether it would be elected, before it enters a new term. */
+/** The role of a node. In a `trial`, it asks whether it would be elected, before it enters a new term. */
 export type RaftRole = 'follower' | 'trial' | 'candidate' | 'leader'
 
 /** The blocks that a leader has sent to one follower. */
 export interface Transfers {
-  /** The number of the last one. */
+  /** The number of the last block that was sent. */
   readonly number: number
-  /** Those that the follower has not committed yet, oldest first, each with the heartbeat that had it last. */
+  /** The sent blocks that the follower has not committed yet, oldest first, each with the heartbeat that had it last. */
   readonly blocks: readonly { readonly bytes: number; readonly beat: number }[]
-  /** The answers that lack the oldest of them although they came after it, and how many such answers count as a loss. */
+  /** The number of answers that lack the oldest uncommitted block although they came after it, and how many such answers count as a loss. */
   readonly misses: number
   readonly missesMax: number
 }
@@ -61,7 +61,7 @@ export interface RaftState extends DurableRaft {
   readonly heartbeatAtMs: number
   /** The last heartbeat of this term that this node has sent or received; `undefined` if the leader counts none. */
   readonly beat?: number | undefined
-  /** Each new term adds one. Blocks and calm heartbeats lower the number. The election timeout grows with it. */
+  /** A count of recent terms, with which the election timeout grows. Each new term adds one. Blocks and calm heartbeats lower it. */
   readonly failedTerms?: number
   /** How long the recent delays make this node wait for a majority or its disk, if that is more than the usual time. */
   readonly patienceMs?: number
@@ -71,7 +71,7 @@ export interface RaftState extends DurableRaft {
     | undefined
   /** Members that agreed to the trial or voted for this node. */
   readonly supporters: ReadonlySet<number>
-  /** A member has refused its vote to this candidate. */
+  /** Whether a member has refused its vote to this candidate. */
   readonly isRefused?: boolean
   readonly members: ReadonlyMap<number, Member>
   /** Members that have accepted the entry in this term. */

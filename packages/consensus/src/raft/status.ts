@@ -28,7 +28,10 @@ export function raftStatusOf(
   }
 }
 
-/** The messages of a leader tell a node whether it has lost votes, so a node without a leader promises nothing. */
+/**
+ * The leader, term and promised block of a state. A node without a leader promises nothing, because only the messages of a leader tell it
+ * whether it has lost votes.
+ */
 export function standingOf({ committee, leader, term, head, entry }: RaftState): Standing {
   if (leader === undefined) return { leader, view: term, promised: undefined }
   const promised = head.number + (entry === undefined ? 0 : 1)

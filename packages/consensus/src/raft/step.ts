@@ -67,7 +67,7 @@ export function startRaft(init: RaftInit): RaftState {
   }
 }
 
-/** The complete protocol. */
+/** Applies one event to a state of Raft, and returns the next state with its effects. This is the complete protocol. */
 export function raftStep(state: RaftState, event: RaftEvent): RaftTransition {
   const draft: RaftDraft = { state, effects: [], nowMs: event.nowMs, chance: event.chance }
   if (event.type === 'head') onHead(draft, event)
@@ -134,7 +134,7 @@ function onTimer(draft: RaftDraft): void {
   else if (state.role === 'candidate') requestVotes(draft)
 }
 
-/** Data that are still arriving are a sign of life. */
+/** Counts data that are still arriving from a member as a sign of life. */
 function onReceiving(draft: RaftDraft, from: readonly number[]): void {
   const { role, leader } = draft.state
   if (role === 'leader') return hearFollowers(draft, from)
@@ -147,7 +147,7 @@ function onReceiving(draft: RaftDraft, from: readonly number[]): void {
   answer(draft, leader)
 }
 
-/** The time in which this node did not listen does not count against the others. */
+/** Extends the deadlines by the time in which this node did not listen, so that it does not count against the others. */
 function onResumed(draft: RaftDraft, afterMs: number): void {
   const { state, nowMs } = draft
   const freshMs = isRepeating(state)
@@ -191,10 +191,7 @@ function accept(draft: RaftDraft, proposal: HeartbeatEvent['proposal']): void {
   persist(draft)
 }
 
-/**
- * The leader is one block ahead and this node has an uncommitted block. It is the same block if its execution gives the
- * leader's hash.
- */
+/** Commits this node's uncommitted block when the leader is one block ahead. It is the leader's block if its execution gives the leader's hash. */
 function takeCommitted(draft: RaftDraft, height: number, blockHash: string): void {
   const { head, entry, isCommitting, mismatch } = draft.state
   const isAhead = height === head.number + 1
@@ -203,7 +200,7 @@ function takeCommitted(draft: RaftDraft, height: number, blockHash: string): voi
   draft.effects.push({ type: 'commit', proposal: entry.proposal, expected: blockHash })
 }
 
-/** The answer contains only blocks accepted in the current term, because the leader counts those. */
+/** Answers a leader's heartbeat. The answer contains only blocks accepted in the current term, because the leader counts those. */
 function answer(draft: RaftDraft, to: number): void {
   const { state } = draft
   const { entry, term, beat: seen = 0 } = state

@@ -13,7 +13,7 @@ const ELECTION_MAX_MS = 2000
 const STEPS = 100
 /** Each term without a block makes the election timeout longer by this factor. */
 const TIMEOUT_FACTOR = 1.5
-/** A longer election timeout would delay the recovery from the next failure of a leader. */
+/** The largest factor by which the election timeout grows. A longer timeout would delay the recovery from the next failure of a leader. */
 const ELECTION_STRETCH_MAX = 2
 export const FAILED_TERMS_MAX = 4
 const MAJORITY_MS = 3000
@@ -27,12 +27,12 @@ export const HEARTBEAT_MS: number = ELECTION_MIN_MS / 4
 type Failures = Pick<RaftState, 'failedTerms'>
 type Patience = Pick<RaftState, 'patienceMs'>
 
-/** The first new term is the usual answer to the loss of a leader, and changes nothing. */
+/** The factor by which failed terms lengthen a timeout. The first new term is the usual answer to the loss of a leader, and changes nothing. */
 function stretchOf({ failedTerms = 0 }: Failures): number {
   return TIMEOUT_FACTOR ** Math.max(0, failedTerms - 1)
 }
 
-/** Randomised, so that one node starts an election before the others. */
+/** When this node starts an election. The time is randomised, so that one node starts before the others. */
 export function electionDeadlineMs(state: Failures, { nowMs, chance }: Chance): number {
   const step = (ELECTION_MAX_MS - ELECTION_MIN_MS) / STEPS
   const timeoutMs = ELECTION_MIN_MS + Math.floor(chance * STEPS) * step

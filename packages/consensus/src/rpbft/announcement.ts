@@ -8,7 +8,7 @@ import { encodeBytes, encodeInteger, type HashText } from '@bcos-ts/protocol/int
 import { InvalidPacketError } from '../errors.ts'
 import { safeInteger, unwrap, wrap } from '../wrapped.ts'
 
-/** Not signed: only a hint where a prepare is available. */
+/** The announcement of a prepare. It is not signed, so it is only a hint where the prepare is available. */
 export interface Announcement {
   readonly height: number
   readonly view: number
@@ -29,7 +29,7 @@ export function encodeAnnouncement({ height, view, index, hash }: Announcement):
   )
 }
 
-/** Throws {@link InvalidPacketError}. */
+/** Decodes the announcement of a prepare. Throws {@link InvalidPacketError}. */
 export function decodeAnnouncement(bytes: Uint8Array): Announcement {
   try {
     const list = unwrap(bytes)

@@ -5,16 +5,16 @@
 import { DEFAULT_RULES, type VersionRules } from '@bcos-ts/protocol/internal'
 import type { BlockStore } from '@bcos-ts/protocol/ports'
 
-/** What the committed chain requires of the next block. */
+/** The reads of the committed chain that tell what it requires of the next block. */
 type ChainReader = Pick<BlockStore, 'head' | 'membership' | 'systemConfig'>
 
 /** Whether the next block should, or must, change the working sealers of rPBFT. */
 export interface RotationDue {
-  /** The contract rotates the committee when the next block calls it. The leader adds the call. */
+  /** Whether the contract rotates the committee when the next block calls it. The leader adds the call. */
   readonly isDue: boolean
   /**
-   * A proposal without this call is refused. Exception: only the committee size has changed. C++ nodes compare it with
-   * its former value, which is not on the chain.
+   * Whether a proposal without the rotation call is refused. It is not when only the committee size has changed: C++ nodes compare that
+   * with its former value, which is not on the chain.
    */
   readonly isRequired: boolean
 }

@@ -41,8 +41,8 @@ export function rpbftParts(
 const NOT_TAKEN: ImportResult = { status: 0, reason: 'a rotation is valid only in its block' }
 
 /**
- * The rotation transaction of a proposal is valid only there. In the pool it would stay until a leader sealed it as an
- * ordinary transaction of another block.
+ * A pool that imports no rotation transactions. Each is valid only in its own proposal. In the pool it would stay until a leader sealed it
+ * as an ordinary transaction of another block.
  */
 function withoutRotations(pool: RpbftHost['pool']): RpbftHost['pool'] {
   return forwarding(pool, {

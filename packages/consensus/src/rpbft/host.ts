@@ -3,7 +3,7 @@ import { PBFT_DEFAULTS, type PbftHost, type PbftOptions } from '../driver/host.t
 
 /** The verifiable random function of this node (protocol/rpbft §5). */
 export interface VrfProver {
-  /** 64 hexadecimal digits. */
+  /** The public key of the VRF, as 64 hexadecimal digits. */
   readonly publicKey: string
   /** Proof of the random value for an input text. */
   prove(input: string): string
@@ -32,7 +32,7 @@ export interface RpbftOptions extends PbftOptions {
   readonly prepareWaitMs: number
 }
 
-/** Those of PBFT, with proposals sent along a tree. */
+/** The default options of rPBFT: those of PBFT, with proposals sent along a tree. */
 export const RPBFT_DEFAULTS: RpbftOptions = {
   ...PBFT_DEFAULTS,
   isPrepareByTree: true,

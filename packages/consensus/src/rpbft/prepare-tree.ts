@@ -184,7 +184,7 @@ export class PrepareTree implements Spreading {
     const body = this.#held.get(hash)
     const proposal = state?.round?.proposal
     if (body?.view !== view || proposal?.hash !== hash || proposal.block === undefined) return
-    // Several sealers may be asked at once, and the requester may have the transactions.
+    // A bcos-ts peer gets only hashes: several sealers may be asked at once, and the requester may have the transactions.
     const block = this.#host.isBcosTsPeer(to)
       ? encodeHashedProposal(proposal)
       : encodeWholeProposal(proposal.block, this.#host.suite)

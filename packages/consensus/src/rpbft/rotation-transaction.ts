@@ -16,7 +16,7 @@ import type { VrfProver } from './host.ts'
 
 /** The contract of the working sealers, which executes the rotation. */
 const WORKING_SEALERS = addressOfNative('workingSealerManager')
-/** C++ nodes hash the hexadecimal text of the code. */
+/** The text of the function's selector. It has C++ types, because C++ nodes hash the text of their code. */
 const ROTATE = 'rotateWorkingSealer(std::string, std::string, std::string)'
 /** Number of blocks for which the transaction is valid. */
 const BLOCKS_GOOD = 500

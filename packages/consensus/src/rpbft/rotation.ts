@@ -40,7 +40,7 @@ export class Rotation {
     return before.length > 0 && before.join() !== workingSealers.join()
   }
 
-  /** The transactions that this node, as leader, adds at the start of a block with a rotation. */
+  /** The transaction that this node, as leader, adds at the start of a block with a rotation. */
   transaction(): Transaction {
     const { chain } = this.#host
     return rotationTransaction({

@@ -10,7 +10,7 @@ const EXECUTION_MS = 1000
 export interface BlockSize {
   /** `tx_count_limit` of the system configuration. */
   readonly limit: number
-  /** Limit that consensus finishes in time. */
+  /** The number of transactions in a block that consensus finishes in time. */
   readonly current: number
   readonly timeouts: number
   /** Largest block that consensus finished in time. */
@@ -41,7 +41,7 @@ export function initialBlockSize(limit: number): BlockSize {
   }
 }
 
-/** The system configuration has changed. */
+/** Applies a new `tx_count_limit` from the system configuration. */
 export function withLimit(size: BlockSize, limit: number): BlockSize {
   if (size.limit === limit) return size
   const wasFull = size.current === size.limit

@@ -4,7 +4,7 @@
  */
 import type { BlockBudget } from '@bcos-ts/protocol/internal/ports'
 
-/** Few pending transactions show a quiet group, in which waiting would not fill the block. */
+/** The wait for each pending transaction. Few pending transactions show a quiet group, in which waiting would not fill the block. */
 const TRANSACTION_MS = 25
 /** Shortest average time between partly filled blocks. Each block costs all nodes time, and transactions their validity. */
 const SUSTAINED_MS = 150
@@ -26,17 +26,20 @@ export interface PaceView {
 
 /** When a partly filled block may be closed. */
 export interface PacedTimes {
-  /** After the last commit. It does not apply after a view change. */
+  /** The wait after the last commit. It does not apply after a view change. */
   readonly waitMs: number
   readonly notBeforeMs: number
 }
 
-/** Uses only the clock and the pool of this node, so no member can shorten the wait by what it claims. */
+/**
+ * Chooses how long a leader collects transactions. Uses only the clock and the pool of this node, so no member can shorten the wait by what
+ * it claims.
+ */
 export class Pace {
   #height = -1
   /** When the next block is due at the sustained rate. */
   #dueMs = -Infinity
-  /** The same without a burst. A busy group keeps to this time, so its blocks are evenly spaced. */
+  /** When the next block is due without a burst. A busy group keeps to this time, so its blocks are evenly spaced. */
   #busyDueMs = -Infinity
   /** When this node first saw transactions for the next block. */
   #pendingSinceMs: number | undefined
@@ -63,7 +66,10 @@ export class Pace {
   }
 }
 
-/** The transactions that show how busy a group is. A flood of heavy ones must not make the others wait. */
+/**
+ * The number of pending transactions that shows how busy a group is. Heavy ones are left out, because a flood of them must not make the
+ * others wait.
+ */
 export function pacedCount(pending: number, budget: BlockBudget | undefined): number {
   return pending === 0 ? 0 : Math.max(1, pending - (budget?.heavyCount() ?? 0))
 }

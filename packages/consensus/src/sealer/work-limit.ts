@@ -11,9 +11,9 @@ import type {
 /** Why a proposed block gets no vote. */
 export interface Refusal {
   readonly reason: string
-  /** If it needs too much work, or has an unsafe transaction: the number of its first transactions that may stay. */
+  /** If the block needs too much work, or has an unsafe transaction: the number of its first transactions that may stay. */
   readonly fitting?: number
-  /** Whether the transaction after those has left the pool. */
+  /** Whether the first transaction that did not fit has left the pool. */
   readonly hasDropped?: boolean
 }
 

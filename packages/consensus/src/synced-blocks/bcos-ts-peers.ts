@@ -16,7 +16,7 @@ export class BcosTsPeers {
     return this.#ids.has(nodeId)
   }
 
-  /** `index` is the index of the sender. Forwarded messages do not count. */
+  /** Notes whether a message shows that its sender runs bcos-ts. `index` is the index of the sender. Forwarded messages do not count. */
   note({ packetType, payload }: P2pMessage, from: NodeId, index: number): void {
     if (this.#ids.has(from) || packetType !== PbftPacketType.packet) return
     try {

@@ -1,7 +1,7 @@
 import { LruMap, toHex } from '@bcos-ts/common/internal'
 import type { CryptoSuite } from '@bcos-ts/protocol/ports'
 
-/** Enough for a few blocks of a large group. */
+/** The number of verified signatures to remember: enough for a few blocks of a large group. */
 const REMEMBERED_MAX = 1024
 
 /**

@@ -26,7 +26,7 @@ export interface DecisionTerms {
   readonly suite: Pick<CryptoSuite, 'hash' | 'verify'> & Partial<Pick<CryptoSuite, 'recover'>>
 }
 
-/** `another`: it is certain that another block of this height was committed. */
+/** Which block of a height was committed. `another`: it is certain that it was not this one. */
 export type Decision = 'this' | 'another' | 'open'
 
 /** What the evidence shows for a block with valid signatures. */
@@ -65,8 +65,8 @@ function decisionOfClaims(
 }
 
 /**
- * Counts sealers of the previous block. Some may have left with the block, but the same assumption of honesty applies
- * to those that stay.
+ * Whether an honest sealer has signed the successor of a block. Counts sealers of the previous block. Some may have left with the block,
+ * but the same assumption of honesty applies to those that stay.
  */
 function isSignedByHonest({ hash, signatures }: SuccessorClaim, terms: DecisionTerms): boolean {
   const { workingIds, maxFaulty } = terms.committee
@@ -79,7 +79,7 @@ function isSignedByHonest({ hash, signatures }: SuccessorClaim, terms: DecisionT
   }).isEnough
 }
 
-/** The index of a signature refers to the sealers after the block, which are unknown until it is executed. */
+/** The sealer that made a signature of a successor. Its index refers to the sealers after the block, which are unknown until that is executed. */
 function signerOf(
   { index, signature }: BlockSignature,
   hash: Uint8Array,

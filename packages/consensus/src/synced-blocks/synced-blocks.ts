@@ -26,19 +26,19 @@ export interface SyncedBlocksInit extends ChainSource {
   readonly suite: CryptoSuite
 }
 
-/** The engine reports messages here, to detect peers of this implementation. */
+/** The check of synchronised blocks. The engine reports messages to it, to detect peers of this implementation. */
 export interface SyncedBlocks extends SyncedBlockCheck {
   noteMessage(message: P2pMessage, from: NodeId, index: number): void
-  /** Whether this proves the commit of the last block of the chain. */
+  /** Whether this commit proof shows that the last block of the chain was committed. */
   provesHead?(proof: Uint8Array): boolean
 }
 
-/** Pass the same instance to the synchronisation and to the engine of a group. */
+/** Creates the check of synchronised blocks. Pass the same instance to the synchronisation and to the engine of a group. */
 export function createSyncedBlocks(type: ConsensusType, init: SyncedBlocksInit): SyncedBlocks {
   return type === 'raft' ? new UnsignedBlocks(init) : new SignedBlocks(init)
 }
 
-/** Blocks of PBFT and rPBFT contain signatures of a quorum. */
+/** Checks blocks of PBFT and rPBFT, which contain signatures of a quorum. */
 class SignedBlocks implements SyncedBlocks {
   readonly #init: SyncedBlocksInit
   readonly #signatures: CheckedSignatures
@@ -89,7 +89,7 @@ class SignedBlocks implements SyncedBlocks {
   }
 }
 
-/** Blocks of Raft contain no signatures. A node serves only blocks that it has committed (protocol/raft §3). */
+/** Checks blocks of Raft, which contain no signatures. A node serves only blocks that it has committed (protocol/raft §3). */
 class UnsignedBlocks implements SyncedBlocks {
   readonly #init: SyncedBlocksInit
 
