@@ -33,7 +33,10 @@ import { argumentBytes, SELECTOR_BYTES } from './framework/dispatch.ts'
 
 const WORD = 32
 
-/** Returns `false`, and leaves no trace, unless the call data have all signatures that the proposal needs. */
+/**
+ * Switches on the extension that the call data propose. Returns `false`, and leaves no trace, unless they have all signatures that the
+ * proposal needs.
+ */
 export function enableExtension(context: NativeContext, input: Uint8Array): boolean {
   const { tables, suite, isFreeStorage, rules = DEFAULT_RULES } = context
   const selector = selectorOf(ENABLE_EXTENSION, suite)
@@ -50,7 +53,10 @@ export function enableExtension(context: NativeContext, input: Uint8Array): bool
   return isSigned(context, proposal, { signatures, hasCommittee }) && enable(tables, proposal)
 }
 
-/** Every node must sign, and a committee by its weights and threshold. In a closed group the committee has no power. */
+/**
+ * Whether the proposal has the signatures of every node, and of a committee by its weights and threshold. In a closed group the committee
+ * has no power.
+ */
 function isSigned(
   { tables, suite }: NativeContext,
   proposal: ExtensionProposal,
@@ -79,7 +85,7 @@ function enable(tables: StateTables, proposal: ExtensionProposal): boolean {
   const { name, value } = proposal
   const group = name === 'closed_group' ? decodeClosedGroup(value) : undefined
   if (group !== undefined && !hasTheSealers(tables, group)) return false
-  // An earlier transaction of this block may have done it.
+  // An earlier transaction of this block may have switched the extension on.
   if (readValue(tables, EXTENSION_KEYS[name]) !== '') return false
   if (group !== undefined) writeGroup(tables, group)
   else if (name !== 'ethereum') writeValue(tables, EXTENSION_KEYS[name], value)

@@ -4,11 +4,11 @@
  */
 import { type ByteText, textToUtf8, utf8ToText } from '@bcos-ts/common'
 
-/** The functions return `false` or `undefined` for invalid input and never throw. */
+/** The cryptography that native contracts need. Its functions return `false` or `undefined` for invalid input and never throw. */
 export interface NativeCrypto {
-  /** 32 bytes. */
+  /** The Keccak-256 hash of a message, 32 bytes. */
   keccak256(message: Uint8Array): Uint8Array
-  /** 32 bytes. */
+  /** The SM3 hash of a message, 32 bytes. */
   sm3(message: Uint8Array): Uint8Array
   /** Whether `r || s` (64 bytes) is the SM2 signature over the message by `x || y` (64 bytes). */
   verifySm2(signature: Uint8Array, message: Uint8Array, publicKey: Uint8Array): boolean
@@ -16,7 +16,7 @@ export interface NativeCrypto {
   verifyVrf(claim: VrfClaim): Uint8Array | undefined
 }
 
-/** The texts of a call: hexadecimal digits, and a proof of three numbers separated by `|`. */
+/** The texts of a call with a VRF proof: hexadecimal digits, and a proof of three numbers separated by `|`. */
 export interface VrfClaim {
   readonly publicKey: string
   readonly input: string

@@ -6,7 +6,7 @@
 
 /** The cryptography that the contract of hidden assets needs. `@bcos-ts/privacy` has the proofs. */
 export interface NativeHiddenTransfers {
-  /** Without it, the functions of the extension `hidden_settlement` are missing. */
+  /** The cryptography of the extension `hidden_settlement`. Without it, the functions of that extension are missing. */
   readonly settlement?: NativeHiddenSettlement
   /** The key that assets without an auditor use. */
   readonly noAuditor: Uint8Array
@@ -35,14 +35,14 @@ export interface NativeHiddenTransfers {
   }): boolean
 }
 
-/** The same for hidden settlement (protocol/hidden-settlement). */
+/** The cryptography that hidden settlement needs (protocol/hidden-settlement). */
 export interface NativeHiddenSettlement {
   /** The code that creates `HiddenVault`. */
   vaultCode(suite: string): Uint8Array
   readonly verifyReencryption: NativeHiddenTransfers['verifyTransfer']
   /** Whether the prover has the private keys to all points of the statement. */
   readonly verifyKeys: NativeHiddenTransfers['verifyTransfer']
-  /** A tally has pairs of an auditor's key and a sum of handles. `amounts` are the points of a record. */
+  /** Adds a record to a tally, which has pairs of an auditor's key and a sum of handles. `amounts` are the points of the record. */
   addToTally(
     tally: Uint8Array,
     payment: {

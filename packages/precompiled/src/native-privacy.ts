@@ -7,7 +7,10 @@ import type { ByteText } from '@bcos-ts/common'
 /** Whether about this many milliseconds of work are allowed. The number depends only on the arguments. */
 export type MayWork = (ms: number) => boolean
 
-/** The functions return `undefined` for arguments that the contract answers with its error code, and never throw. */
+/**
+ * The cryptography of the privacy contracts. Its functions return `undefined` for arguments that the contract answers with its error code,
+ * and never throw.
+ */
 export interface NativePrivacy {
   /** The sum of two Paillier ciphertexts. */
   addPaillier(first: ByteText, second: ByteText): ByteText | undefined
@@ -20,7 +23,7 @@ export interface NativePrivacy {
     },
     mayWork: MayWork,
   ): boolean | 'failed' | undefined
-  /** `'failed'` fails the call. */
+  /** Whether a ring signature is valid. The result `'failed'` fails the call. */
   verifyRingSignature(
     claim: {
       readonly signature: ByteText

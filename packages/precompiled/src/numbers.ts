@@ -21,7 +21,7 @@ export function parseWide(text: ByteText): bigint | undefined {
   return /^[+\-0-9]+$/.test(text) ? parseAssigned(text) : undefined
 }
 
-/** A fast path for numbers that nodes wrote, which are short. */
+/** Matches the numbers that nodes wrote, which are short and take a fast path. */
 const ORDINARY = /^[1-9][0-9]{0,70}$/
 
 /**
@@ -39,7 +39,7 @@ export function parseAssigned(text: ByteText): bigint | undefined {
   return BigInt.asUintN(256, isNegative ? -magnitude : magnitude)
 }
 
-/** Up to 15 digits without a leading zero, which is exact; otherwise 0. */
+/** The value of a text of up to 15 digits without a leading zero, which is exact as a number; otherwise 0. */
 function smallNumber(text: ByteText): number {
   if (text.length > 15) return 0
   let value = 0
@@ -51,7 +51,7 @@ function smallNumber(text: ByteText): number {
   return value
 }
 
-/** In an even base, earlier digits add multiples of 2^256. BigInt would need seconds for millions of them. */
+/** The last 256 digits of a number. In an even base, earlier digits add multiples of 2^256. BigInt would need seconds for millions of them. */
 const lastDigits = (digits: string): string => digits.slice(-256)
 
 function parseMagnitude(digits: string): bigint | undefined {

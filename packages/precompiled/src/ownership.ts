@@ -13,7 +13,7 @@ export function hasOwnership(tables: StateTables): boolean {
   return committedConfig(tables, EXTENSION_KEYS.ownership) !== undefined
 }
 
-/** The function, in groups with the extension only. */
+/** The same function, limited to groups with the extension `ownership`. */
 export function withOwnership(one: NativeFunction): NativeFunction {
   return { ...one, existsIn: (_, tables) => tables === undefined || hasOwnership(tables) }
 }

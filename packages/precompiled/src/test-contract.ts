@@ -42,7 +42,7 @@ export interface CallOptions {
   readonly sender?: string
   /** @default the sender */
   readonly origin?: string
-  /** In ms since 1970. @default 0 */
+  /** The time of the block, in ms since 1970. @default 0 */
   readonly timestamp?: bigint | number
   /** @default 1 */
   readonly blockNumber?: bigint | number

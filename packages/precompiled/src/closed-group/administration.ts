@@ -55,7 +55,7 @@ export function runByVote<TSelf>(
   return code === undefined ? called.run({ ...call, isDecided: true }, args) : new CodeWord(code)
 }
 
-/** The own account of a member votes only for this member, whoever has registered it. */
+/** The sealers for which the signer's transaction votes. The own account of a member votes only for this member, whoever has registered it. */
 export function votersOf(call: NativeFrame<unknown>, group: ClosedGroup): readonly Address[] {
   const { tables, origin } = call
   const isOwn = group.members.some(({ member }) => member === origin)
@@ -65,7 +65,7 @@ export function votersOf(call: NativeFrame<unknown>, group: ClosedGroup): readon
   )
 }
 
-/** Different lists have different texts. */
+/** Joins texts into one, so that different lists have different texts. */
 function listText(texts: readonly string[]): string {
   return texts.map((text) => `${text.length}:${text}`).join('')
 }

@@ -53,7 +53,7 @@ function entryOf(tables: StateTables, member: Address): GroupMember | undefined 
   return readGroup(tables).members.find((one) => one.member === member)
 }
 
-/** Whether a vote alone gets nothing of this member. */
+/** Whether this member needs to consent to its replacement, so that a vote alone gets nothing of it. */
 export function isProtectedMember(tables: StateTables, member: Address | undefined): boolean {
   if (member === undefined || !hasConsent(tables)) return false
   return needsConsent(readMandates(tables), member, readGroup(tables).approvals)
@@ -126,7 +126,7 @@ function voteForMandate(
   return vote(call, groupOfSealer(call), ballot)
 }
 
-/** A member hands in its first mandate without a vote. Every later one needs a vote, so that a thief cannot bypass the log of the alliance. */
+/** Stores a member's mandate. The first one needs no vote. Every later one does, so that a thief cannot bypass the log of the alliance. */
 function setMandate(
   call: NativeFrame,
   text: string,
@@ -155,7 +155,7 @@ function setMandate(
   return DECIDED
 }
 
-/** A list of nodes replaces an older one, and one of another alliance than that of the member's mandate. */
+/** Whether a list of nodes replaces the stored one: an older list, or one of another alliance than that of the member's mandate. */
 function replacesList(
   number: number,
   stored: ReturnType<typeof nodeListOf>,

@@ -31,7 +31,10 @@ function spaceKeyOf({ sender, erasedBlock, erasure }: DocumentRecord): string | 
   return erasure && Key.retained(sender)
 }
 
-/** Returns `changed` at the latest stage that it can reach. A new stage moves its space, and is listed for the nodes. */
+/**
+ * Returns the changed record at the latest stage of erasure that it can reach. A new stage moves the document's space, and is listed for
+ * the nodes.
+ */
 export function advance(
   call: NativeFrame,
   before: DocumentRecord,
@@ -92,7 +95,10 @@ function releasedIn({ tables }: NativeFrame): readonly Address[] {
   return splitList(readValue(tables, Key.released)).flat()
 }
 
-/** Leaving is not enough, because a regulator also leaves the group for some blocks when it gets a new root key. */
+/**
+ * Votes to release a former regulator, so that erasures no longer wait for it. Leaving the group is not enough, because a regulator also
+ * leaves it for some blocks when it gets a new root key.
+ */
 export function releaseRegulator(call: NativeFrame, named: Address): number {
   const { tables } = call
   const [member, released] = [presentKey(tables, named), releasedIn(call)]
@@ -104,7 +110,7 @@ export function releaseRegulator(call: NativeFrame, named: Address): number {
   )
 }
 
-/** Call it after a decision on the regulators. Erasures wait again for one that is appointed again. */
+/** Makes erasures wait again for a released regulator that is appointed again. Call it after a decision on the regulators. */
 export function afterNewRegulators(call: NativeFrame): void {
   const [regulators, released] = [presentRegulators(configOf(call.tables)), releasedIn(call)]
   const left = released.filter((member) => !regulators.includes(member))

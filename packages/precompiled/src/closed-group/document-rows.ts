@@ -39,7 +39,7 @@ export function presentKey(tables: StateTables, member: Address): Address {
   return presentMember(member, replacedMembers(tables))
 }
 
-/** Each root key has its own rows of space, so this adds those of all keys of the member. */
+/** The space for documents that a member uses. Each root key has its own rows of space, so this adds those of all its keys. */
 export function spaceOf(
   tables: StateTables,
   member: Address,
@@ -87,7 +87,7 @@ export function store(
   return ResultCode.done
 }
 
-/** Returns the sum. */
+/** Adds an amount to the number in a row, and returns the sum. */
 export function add({ tables }: NativeFrame, key: string, amount: number): number {
   const sum = Number(readValue(tables, key)) + amount
   writeValue(tables, key, String(sum))

@@ -52,7 +52,7 @@ import { configOf, readGroup, readValue, rightsIn, writeValue } from './stored.t
 import { requireDirectCall } from './votes.ts'
 
 const MEMBER_LIST = /^[0-9a-f]{40}(?:,[0-9a-f]{40}){0,63}$/
-/** 100 years. */
+/** The longest period that a call may name for documents, in seconds: 100 years. */
 const SECONDS_MAX = 3_155_760_000n
 const QUOTA_MAX = 2n ** 50n
 
@@ -178,7 +178,7 @@ function noteOf(
   return own.status === 'received' && own.note !== 'waived' ? 'lost' : own.note
 }
 
-/** A status only moves forward, so no recipient can take a receipt back. */
+/** Records a recipient's report on a document. A status only moves forward, so no recipient can take a receipt back. */
 function report(
   call: NativeFrame,
   id: Uint8Array,
@@ -211,7 +211,7 @@ function voteOnLimits(call: NativeFrame, key: string, bytes: bigint, seconds: bi
   return voteOn(call, key, `${bytes};${seconds}`)
 }
 
-/** A receipt of any key of the member counts. */
+/** Whether a member has received the document. A receipt of any of its keys counts. */
 function hasReceived(call: NativeFrame, id: Uint8Array, named: Address): boolean {
   const present = presentKey(call.tables, named)
   return (findRecord(call, id)?.recipients ?? []).some(

@@ -31,8 +31,8 @@ import { successorCallIn } from './successors.ts'
 const WORD = 32
 
 /**
- * Decides by the state before the block, which is the same in every lane. It opens no table of an open group, because that
- * can change the state root.
+ * Decides who may send transactions to a group, by the state before the block, which is the same in every lane. It opens no table of an
+ * open group, because that can change the state root.
  */
 export class Gate implements GroupGate {
   readonly #context: NativeContext
@@ -71,7 +71,10 @@ export class Gate implements GroupGate {
     return this.#hasOwners() ? retirementOf(account, this.#config) : undefined
   }
 
-  /** An account that no member has ever registered keeps its delegation, through which a registered one sponsors it. */
+  /**
+   * Whether an account is retired or has lost its right to write, so that its delegation runs no code. An account that no member has ever
+   * registered keeps its delegation, through which a registered one sponsors it.
+   */
   isBarred(account: Address): boolean {
     if (!this.#hasOwners() || this.refusalOf(account, undefined) === undefined) return false
     return (
@@ -103,7 +106,7 @@ export class Gate implements GroupGate {
     if (enableExtension(this.#context, input)) return true
     const group = this.isClosed ? undefined : this.#signedGroup(input)
     const { tables } = this.#context
-    // An earlier transaction of this block may have closed it.
+    // An earlier transaction of this block may have closed the group.
     if (group === undefined || readValue(tables, CLOSED_GROUP_KEY) !== '') return false
     writeGroup(tables, group)
     return true

@@ -57,7 +57,7 @@ function entryOf(
   return { member, role, nodeId, isWriter }
 }
 
-/** In version 2, a sealer that takes the node of an observer gives its own one to that observer. */
+/** The members with this entry added or replaced. In version 2, a sealer that takes the node of an observer gives its own one to that observer. */
 function membersWith(
   { members }: ClosedGroup,
   entry: GroupMember,

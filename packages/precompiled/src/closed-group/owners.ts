@@ -42,7 +42,7 @@ import { DECIDED, groupOfSealer, requireDirectCall, vote } from './votes.ts'
 
 const NOT_OWNED: Ownership = { isRetired: false }
 
-/** With the present key of the owner. */
+/** The ownership of an account, with the present root key of its owner. */
 function readOwnership(tables: StateTables, account: Address): Ownership {
   const { owner, ...rest } = ownershipOf(account, configOf(tables))
   return { ...rest, owner: owner && presentMember(owner, replacedMembers(tables)) }
@@ -78,14 +78,20 @@ function isRegisteredBy(tables: StateTables, account: Address, member: Address):
   return (rightsIn(readValue(tables, rightsKey(account))).get(member) ?? 'none') !== 'none'
 }
 
-/** Audits attribute an account to this member. If any other could become its owner, a thief would choose its accomplice. */
+/**
+ * The first present member that has registered the account. Audits attribute the account to this member. If any other could become its
+ * owner, a thief would choose its accomplice.
+ */
 function firstMemberOf(tables: StateTables, account: Address): Address | undefined {
   return [...rightsIn(readValue(tables, rightsKey(account))).keys()]
     .map((member) => presentMember(member, replacedMembers(tables)))
     .find((member) => isMember(tables, member))
 }
 
-/** Call it when the signer has set its right of an account. The owner retires its account with `none`, and revives it with another right. */
+/**
+ * Updates the ownership of an account after the signer has set its right of that account. The owner retires its account with `none`, and
+ * revives it with another right.
+ */
 export function afterNewRight(
   { tables, origin }: NativeFrame,
   account: Address,
@@ -100,8 +106,8 @@ export function afterNewRight(
 }
 
 /**
- * Call it when a member is added or removed. The own account of a former member is retired, and no other member ever owns it.
- * A vote can add any address, also that of a customer or a contract. So only a key that has signed as a member gets a successor.
+ * Updates ownership when a member is added or removed. The own account of a former member is retired, and no other member ever owns it. A
+ * vote can add any address, also that of a customer or a contract. So only a key that has signed as a member gets a successor.
  */
 export function afterNewRole(tables: StateTables, member: Address, isRemoved: boolean): void {
   if (!hasOwnership(tables)) return
@@ -167,7 +173,10 @@ function releaseAccount(call: NativeFrame, account: Address): number {
     : decide(call, account, NOT_OWNED)
 }
 
-/** The owner asks first. Its request ends with its root key, and holds only for the state in which the account was. */
+/**
+ * Releases an account from its owner, who must ask first. Its request ends with its root key, and holds only for the state in which the
+ * account was.
+ */
 function releaseWithOwner(call: NativeFrame, account: Address): number {
   requireDirectCall(call)
   const { tables, origin } = call

@@ -17,7 +17,7 @@ import { NODE_KEY, NodeType } from '../contracts/consensus.ts'
 import { fieldOf, newRow, systemTable, where } from '../contracts/rows.ts'
 import { writeConfig } from '../contracts/system-config.ts'
 
-/** The value with the changes of this block. Empty without a row. */
+/** The value of a row of `_sys_config_`, with the changes of this block. Empty without a row. */
 export function readValue(tables: StateTables, key: string): string {
   const [row] = systemTable(tables, SystemTableName.config).select(key)
   return row === undefined ? '' : fieldOf(row, 'value')
@@ -81,7 +81,7 @@ export function writeGroup(tables: StateTables, group: ClosedGroup): void {
 
 interface NodeChange {
   readonly nodeId: string
-  /** `undefined`: the node is removed. */
+  /** The new type of the node, or `undefined` if it is removed. */
   readonly type: string | undefined
   readonly isNew: boolean
 }

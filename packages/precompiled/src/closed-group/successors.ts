@@ -28,8 +28,8 @@ import { rightsIn } from './stored.ts'
 const WORD = 32
 
 /**
- * The last successor acts only while the present key of the owner has registered it. Otherwise another member could keep a
- * stolen successor in power, or one that the thief of a root key has named.
+ * The account that may call in the name of this one. The last successor acts only while the present key of the owner has registered it.
+ * Otherwise another member could keep a stolen successor in power, or one that the thief of a root key has named.
  */
 function actorOf(account: Address, config: ReadConfig): Address | undefined {
   const acting = actingAccount(account, config)

@@ -20,7 +20,7 @@ export interface VotedFunction extends Pick<NativeFunction, 'name' | 'selectorTe
   argumentsOf(input: Uint8Array): readonly (InputParameter & { readonly value: ArgumentValue })[]
 }
 
-/** Those of the given contracts and of the contracts that a session adds. The votes that agents cast are left out. */
+/** The functions on which people vote, in the given contracts and in those that a session adds. The votes that agents cast are left out. */
 export function votedFunctionsOf(builtIn: readonly NativeContract[]): readonly VotedFunction[] {
   return [...builtIn, ethereumBalances, groupMembers, documents].flatMap((contract) =>
     contract.functions

@@ -25,7 +25,7 @@ export const DECIDED = 1
 type Frame = NativeFrame<unknown>
 
 export interface Ballot {
-  /** What is decided, such as one setting. A decision ends all votes on it. */
+  /** What is decided, such as one setting. A decision ends all votes on this subject. */
   readonly subject: ByteText
   readonly proposal: ByteText
   /** The members for which the transaction votes. */
@@ -34,7 +34,10 @@ export interface Ballot {
   readonly concerned?: Address
 }
 
-/** The permissions of 2.x go by the signer, so any contract that a member calls could act in its name. */
+/**
+ * Fails a call that the signer has not made directly. The permissions of 2.x go by the signer, so any contract that a member calls could
+ * act in its name.
+ */
 export function requireDirectCall({ origin, sender, isDelegated }: Frame): void {
   if (sender === origin && isDelegated !== true) return
   refuse('In a closed group, contracts cannot call this function. Send the transaction directly.')
@@ -48,7 +51,7 @@ export function groupOfSealer(call: Frame): ClosedGroup {
   return refuse('Only the own account of a member that seals may call this function.')
 }
 
-/** Counts the vote. Returns `undefined` when the proposal is accepted, otherwise the result code of the call. */
+/** Counts a vote in a closed group. Returns `undefined` when the proposal is accepted, otherwise the result code of the call. */
 export function vote(call: Frame, group: ClosedGroup, ballot: Ballot): number | undefined {
   const key = keyOf(call, ballot.subject)
   const proposal = hashOf(call, ballot.proposal)
@@ -68,7 +71,7 @@ export function vote(call: Frame, group: ClosedGroup, ballot: Ballot): number | 
   return ResultCode.voteCounted
 }
 
-/** Returns whether the signer had a vote on the subject. */
+/** Withdraws the signer's vote on a subject, and returns whether there was one. */
 export function withdrawVote(call: Frame, group: ClosedGroup, subject: ByteText): boolean {
   const key = keyOf(call, subject)
   const votes = openVotes(call, group, key)
@@ -77,7 +80,7 @@ export function withdrawVote(call: Frame, group: ClosedGroup, subject: ByteText)
   return true
 }
 
-/** `concerned` is the member whose role is decided. */
+/** The number of votes that a decision needs. `concerned` is the member whose role is decided. */
 export function votesNeeded(group: ClosedGroup, concerned: Address | undefined): number {
   const { approvals } = group
   const sealers = sealersOf(group)
@@ -96,7 +99,10 @@ interface Vote {
 
 type Votes = Map<Address, Vote>
 
-/** Without expired votes, those of members that no longer seal, and those of accounts that may no longer vote. */
+/**
+ * The stored votes on a subject that still count: without expired votes, those of members that no longer seal, and those of accounts that
+ * may no longer vote.
+ */
 function openVotes({ tables, blockNumber }: Frame, group: ClosedGroup, key: string): Votes {
   const sealers = sealersOf(group)
   const votes: Votes = new Map()

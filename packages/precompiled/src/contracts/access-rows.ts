@@ -12,7 +12,7 @@ import { fieldOf, newRow, systemTable, where } from './rows.ts'
 
 export interface Grant {
   readonly table: string
-  /** As text, usually with `0x`. */
+  /** The address that has the permission, as text and usually with `0x`. */
   readonly address: ByteText
 }
 
@@ -47,7 +47,7 @@ export function removeGrant(
   return accessTable(tables).remove(table, { condition, writer })
 }
 
-/** Members of the committee may grant permissions, from the block in which they are added. */
+/** Whether an address is in the committee, whose members may grant permissions from the block in which they are added. */
 export function isCommitteeMember(tables: StateTables, address: ByteText): boolean {
   return isGranted(tables, { table: SystemTableName.tableAccess, address })
 }

@@ -27,7 +27,7 @@ export function freezeAccount(call: NativeFrame, address: Address): number {
   if (code === ResultCode.accountMissing || code === ResultCode.notAccount) return code
   if (!isOfCommittee(call)) return ResultCode.noAuthorized
   if (isCommitteeMember(call.tables, prefixed(address))) return ResultCode.noAuthorized
-  // The owner could not unfreeze itself.
+  // The owner of the group may not freeze its own account, because it could not unfreeze itself.
   if (address === call.origin && ownersOf(call.tables).includes(address))
     return ResultCode.noAuthorized
   return code === ResultCode.accountFrozen

@@ -21,7 +21,7 @@ const FROZEN = 'frozen'
 const AUTHORITY = 'authority'
 const REMAIN_GAS = 'remain_gas'
 const VALUE = 'value'
-/** Longer than a delegation. */
+/** How much of an account's code is read to recognise a delegation, which is shorter. */
 const WORD_BYTES = 32
 
 /** An account in the state. Only contracts have code. */
@@ -54,7 +54,7 @@ export function viewAccount(
   return { exists: true, table, hasCode, isFrozen }
 }
 
-/** Such an account still has a key, so it is frozen like other accounts. */
+/** Whether the code of an account is only a delegation. Such an account still has a key, so it is frozen like other accounts. */
 function isDelegating(table: Table): boolean {
   const code = fieldOf(firstRow(table.select('code')), VALUE)
   return delegateIn(textToBytes(code.slice(0, WORD_BYTES))) !== undefined
@@ -93,7 +93,7 @@ export function setRemainGas(
   tables.accountGas?.set(address, gas)
 }
 
-/** Five rows in this order, which determines their ids. */
+/** Creates the table of an account with its five rows. Their order determines their ids. */
 function createAccount(tables: StateTables, address: Address, emptyHash: ByteText): Table {
   const definition = { name: accountTable(address), keyField: 'key', valueFields: VALUE }
   const table = ownTable(tables, definition)
@@ -122,7 +122,7 @@ export function removeManager({ tables }: Writing, table: Table, address: Addres
   return table.remove(AUTHORITY, { condition, writer: undefined })
 }
 
-/** Only the committee, or a vote of a closed group, can then freeze the contract. */
+/** Removes all managers of a contract. Only the committee, or a vote of a closed group, can then freeze it. */
 export function removeAllManagers(call: Writing, contract: Address): void {
   const table = call.tables.open(accountTable(contract))
   if (table === undefined) return

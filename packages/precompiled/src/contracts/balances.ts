@@ -29,7 +29,7 @@ const MINTERS: TableDefinition = {
 }
 const MINTER_KEY = 'minter'
 
-/** All balances together are at most the supply, so none can overflow. */
+/** The largest supply of the coin. All balances together are at most the supply, so none can overflow. */
 const SUPPLY_MAX = 2n ** 256n - 1n
 
 function emit(
@@ -54,7 +54,7 @@ function totalSupply({ tables }: NativeFrame): bigint {
   return BigInt(row?.get('balance') ?? 0n)
 }
 
-/** In a delegated call, `sender` has called another contract and knows nothing of this one. */
+/** Fails a delegated or a static call. In a delegated call, `sender` has called another contract and knows nothing of this one. */
 function requireOwnCall({ isDelegated, isStatic }: NativeFrame): void {
   if (isDelegated === true) refuse('A delegated call cannot change balances')
   if (isStatic === true) refuse('A static call cannot change balances')
@@ -97,7 +97,10 @@ function burn(call: NativeFrame, amount: bigint): void {
   emit(call, 'Burnt(address,uint256)', [call.sender], amount)
 }
 
-/** Votes go by the signer, so only direct calls count: any contract that a member calls could vote in its name. */
+/**
+ * Counts the signer's vote, and runs `apply` when the proposal is accepted. Votes go by the signer, so only direct calls count: any
+ * contract that a member calls could vote in its name.
+ */
 function decide(call: NativeFrame, proposal: Proposal, apply: () => void): number {
   requireOwnCall(call)
   if (call.sender !== call.origin) refuse('Contracts cannot vote. Send the transaction directly')
@@ -125,7 +128,7 @@ function setMinter(call: NativeFrame, account: Address, isMinter: boolean): numb
 function setGasPrice(call: NativeFrame, price: bigint): number {
   const setting = { key: GAS_PRICE_KEY, value: String(price) }
   return decide(call, setting, () => {
-    // Receipts have no price, so that of old blocks must stay readable.
+    // Keeps the former price of gas. Receipts have no price, so that of old blocks must stay readable.
     const former = committedConfig(call.tables, GAS_PRICE_KEY)
     if (former !== undefined) {
       const kept = { key: formerGasPriceKey(call.blockNumber), value: former.value }

@@ -44,13 +44,13 @@ const { tableAccess, config, consensus, tables: catalogue, cns } = SystemTableNa
 const COMPANION_GRANTS = [config, consensus] as const
 const THRESHOLD_PERCENT_MAX = 99n
 
-/** Adds the row if it is missing. Returns 1, or −50000 when the origin may not grant permissions. */
+/** Grants an address the permission for a table, unless it has it. Returns 1, or −50000 when the origin may not grant permissions. */
 function grant(call: NativeFrame, table: string, address: ByteText): number {
   if (isGranted(call.tables, { table, address })) return 1
   return addGrant(call, { table, address }, writerOf(call))
 }
 
-/** An operator has both permissions. One of them is enough to exclude an account from the committee. */
+/** How many of the two permissions of an operator an account has. One of them is enough to exclude it from the committee. */
 function operatorGrants(tables: StateTables, address: ByteText): number {
   return [catalogue, cns].filter((table) => isGranted(tables, { table, address })).length
 }
@@ -63,14 +63,14 @@ function grantMember(call: NativeFrame, user: Address): number {
   if (isCommitteeMember(tables, member)) return ResultCode.memberExists
   return vote(call, { key: voteKey.membership(member), value: 'grant' }, () => {
     const count = addGrant(call, { table: tableAccess, address: member }, undefined)
-    // Fails without a message for a voter whose membership is not effective yet.
+    // These grants fail without a message for a voter whose membership is not effective yet.
     for (const table of COMPANION_GRANTS) grant(call, table, member)
     addFirstWeight(call, member)
     return count
   })
 }
 
-/** Without a committee, any account may create one. */
+/** Creates the committee with its first member. While there is none, any account may do so. */
 function foundCommittee(call: NativeFrame, member: ByteText): number {
   const result = grant(call, tableAccess, member)
   for (const table of COMPANION_GRANTS) grant(call, table, member)

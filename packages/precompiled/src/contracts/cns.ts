@@ -96,7 +96,7 @@ export const cns: NativeContract = {
       charges: ['OpenTable'],
       run({ tables, gas }, name) {
         const rows = systemTable(tables, SystemTableName.cns).select(name)
-        // Charges the price of a field here, not that of a row.
+        // CNS charges the price of a field for each row here, not the price of a row.
         gas.charge('Set', rows.length)
         return describe(name, rows)
       },
@@ -120,7 +120,7 @@ export const cns: NativeContract = {
   ],
 }
 
-/** Where every account may register a name, a contract needs no rights for it. */
+/** Whether CNS has an access list. Where every account may register a name, a contract needs no rights for it. */
 function hasRestrictedNames({ tables }: NativeContext): boolean {
   const grants = tables.committedRows(SystemTableName.tableAccess, SystemTableName.cns)
   return grants.some(({ isRemoved }) => !isRemoved)

@@ -24,7 +24,7 @@ const FIRST_WEIGHT = '1'
 
 /** Keys of the rows with votes. */
 export const voteKey = {
-  /** For and against a membership. A voter can hold only one of the two. */
+  /** The key of the votes for and against a membership. A voter can hold only one of the two. */
   membership: (member: ByteText): ByteText => member,
   weight: (member: ByteText): ByteText => `${member}_update_weight`,
   threshold: 'update_auth_threshold',
@@ -34,7 +34,7 @@ export const voteKey = {
 export interface Proposal {
   readonly key: ByteText
   readonly value: ByteText
-  /** The number of members that must vote for it whatever their weights are, if the committee has that many. */
+  /** The number of members that must vote for the proposal whatever their weights are, if the committee has that many. */
   readonly votersMin?: number
 }
 
@@ -42,7 +42,7 @@ function weightKey(member: ByteText): ByteText {
   return `${member}_weight`
 }
 
-/** A fraction in the form of the table. */
+/** A threshold, which is a fraction, as the text that the table of votes stores. */
 export function thresholdText(threshold: number): ByteText {
   return threshold.toFixed(6)
 }
@@ -121,7 +121,7 @@ export function vote(call: NativeFrame, proposal: Proposal, apply: () => number)
   return count
 }
 
-/** The same as {@link vote}, but no member decides alone by its weight. */
+/** Like {@link vote}, but no member decides alone by its weight. */
 export function voteOfTwo(call: NativeFrame, proposal: Proposal, apply: () => number): number {
   return vote(call, { ...proposal, votersMin: 2 }, apply)
 }
@@ -166,7 +166,7 @@ export function committedCommittee(tables: StateTables): {
   return { weights: new Map(weights), threshold: Number(value(THRESHOLD_KEY) ?? DEFAULT_THRESHOLD) }
 }
 
-/** Members added in this block count already. Votes of former members have no weight. */
+/** Whether a proposal has enough votes. Members added in this block count already. Votes of former members have no weight. */
 function isCarried(
   { tables, blockNumber }: NativeFrame,
   { key, value, votersMin = 0 }: Proposal,

@@ -9,8 +9,8 @@ import { refuse } from '../framework/refusal.ts'
 const method = functionsOf<Condition>()
 
 /**
- * Fails for negative numbers. Otherwise truncated to 64 bits, of which the lower 32 are read as a signed number:
- * 4294967295 means no limit.
+ * An argument of `limit` as a number. Fails for negative numbers. Others are truncated to 64 bits, of which the lower 32 are read as a
+ * signed number: 4294967295 means no limit.
  */
 function limitNumber(value: bigint): number {
   return value < 0n ? refuse() : Number(BigInt.asIntN(32, value))

@@ -36,7 +36,7 @@ export function nodesOfType(tables: StateTables, table: Table, type: ByteText): 
   return table.select(NODE_KEY, where(tables, 'type', type))
 }
 
-/** The last sealer cannot be removed, nor the last working sealer even when other sealers exist. */
+/** Whether the node is the last sealer, which cannot be removed. Nor can the last working sealer, even when other sealers exist. */
 function isLastSealer(tables: StateTables, table: Table, nodeId: ByteText): boolean {
   const sealers = nodesOfType(tables, table, NodeType.sealer)
   if (isOnly(sealers, nodeId))
@@ -56,7 +56,10 @@ interface Request {
   readonly nodeId: ByteText
 }
 
-/** Before 2.10, any 128 characters are a node id, hexadecimal or not. */
+/**
+ * The table of nodes and the node id of a call, or `undefined` for an invalid id. Before 2.10, any 128 characters are a node id,
+ * hexadecimal or not.
+ */
 function requestOf({ tables, rules }: NativeFrame, text: ByteText): Request | undefined {
   const table = systemTable(tables, SystemTableName.consensus)
   const nodeId = lowerCase(text)

@@ -10,7 +10,7 @@ import { refuse } from '../framework/refusal.ts'
 import { membersOf, readJson, textOf } from '../json/read.ts'
 import { parseSigned } from '../numbers.ts'
 
-/** `{ field: value, … }`, or `undefined` for invalid JSON. */
+/** Reads an entry from the JSON `{ field: value, … }`. Returns `undefined` for invalid JSON. */
 export function readEntry(
   { tables, noteCppCrash }: NativeFrame,
   text: ByteText,
@@ -39,14 +39,14 @@ const OPERATIONS: ReadonlyMap<
   ['limit', ['Limit', (condition, _field, value) => setLimit(condition, value)]],
 ])
 
-/** `offset,count`. */
+/** Sets the limit of a condition from the text `offset,count`. */
 function setLimit(condition: Condition, text: ByteText): void {
   const [offset, count] = text.split(',').map((part) => parseSigned(part, 32))
   if (offset === undefined || count === undefined) refuse()
   condition.limit(Number(offset), Number(count))
 }
 
-/** `{ field: { operation: value, … }, … }`, charged per operation. Returns an error code for other input. */
+/** Reads a condition from the JSON `{ field: { operation: value, … }, … }`, charged per operation. Returns an error code for other input. */
 export function readCondition(
   { tables, gas, noteCppCrash }: NativeFrame,
   text: ByteText,
@@ -68,7 +68,7 @@ export function readCondition(
   return condition
 }
 
-/** Conditions on the table's internal columns are ignored. */
+/** Whether a condition may name this field. Conditions on the table's internal columns are ignored. */
 function isConditionField(name: ByteText): boolean {
   return name !== '' && !name.startsWith('_') && !name.endsWith('_')
 }

@@ -76,7 +76,7 @@ function withCondition<T>(
   return typeof condition === 'number' ? new CodeWord(condition) : go(condition)
 }
 
-/** The catalogue table can be read under its own name. */
+/** The stored name of a table to read: that of a user table, except that the catalogue can be read under its own name. */
 function readableTable({ rules }: NativeFrame, name: ByteText): string {
   return name === SystemTableName.tables ? name : userTable(name, rules)
 }

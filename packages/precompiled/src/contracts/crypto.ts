@@ -15,7 +15,7 @@ import { viewAccount } from './account-rows.ts'
 const UNKNOWN_FUNCTION = 4_294_917_195
 const PUBLIC_KEY_BYTES = 64
 
-/** With the extension `ownership`, the signatures of a retired or frozen key move nothing. */
+/** Whether the signer's key is retired or frozen, so that its signatures move nothing. This applies only with the extension `ownership`. */
 function isVoid(call: NativeFrame, signer: Address): boolean {
   if (!hasOwnership(call.tables)) return false
   const account = viewAccount(call, signer)

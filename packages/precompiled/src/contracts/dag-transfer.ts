@@ -21,7 +21,7 @@ const DEFINITION: TableDefinition = {
   valueFields: BALANCE,
 }
 
-/** Before 2.2 its name does not have the prefix of application tables. */
+/** The table of balances before 2.2, when its name does not have the prefix of application tables. */
 const OLDER_DEFINITION: TableDefinition = { ...DEFINITION, name: '_dag_transfer_' }
 
 /** The table of balances. Created at first use. */
@@ -29,7 +29,7 @@ function balances({ tables, rules }: Pick<NativeFrame, 'tables' | 'rules'>): Tab
   return ownTable(tables, rules.hasShortTableNames ? DEFINITION : OLDER_DEFINITION)
 }
 
-/** Uses the first row of a user. Any application can write this table, so the text may be invalid. */
+/** The balance in the first row of a user. Any application can write this table, so the text may be invalid. */
 function balanceOf(table: Table, user: ByteText): bigint | undefined {
   const row = table.first(user)
   return row === undefined ? undefined : (parseAssigned(fieldOf(row, BALANCE)) ?? refuse())
@@ -43,7 +43,7 @@ function set({ origin }: NativeFrame, table: Table, user: ByteText, balance: big
   return table.updateField(user, BALANCE, String(balance), origin)
 }
 
-/** Returns the code for a missing permission, otherwise 0 instead of a number of rows. */
+/** The result code for a number of written rows: the code for a missing permission, and otherwise 0. */
 function codeOf(count: number): number {
   return count === NOT_AUTHORIZED ? NOT_AUTHORIZED : ResultCode.done
 }

@@ -16,7 +16,7 @@ const WORD = 32
 
 const PARSED_BYTES_PER_MS = 200_000
 
-/** The price of a function does not depend on the length of the value. */
+/** The text of a field, with the work of parsing it noted: the gas price of a function does not depend on the length of the value. */
 function textToParse({ self, noteWork }: NativeFrame<Entry>, name: ByteText): ByteText {
   const text = fieldOf(self, name)
   noteWork?.(text.length / PARSED_BYTES_PER_MS)

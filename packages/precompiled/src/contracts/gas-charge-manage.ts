@@ -15,7 +15,7 @@ import { committedConfig, ConfigKey, writeConfig } from './system-config.ts'
 const GAS_MAX = 2n ** 256n - 1n
 const SEPARATOR = ','
 
-/** The state before the block. Two grants in one block do not see each other, and the later one wins. */
+/** The chargers in the state before the block. Two grants in one block do not see each other, and the later one wins. */
 function chargers(tables: StateTables): ReadonlySet<Address> {
   const list = committedConfig(tables, ConfigKey.chargerList)?.value ?? ''
   return new Set(list.split(SEPARATOR).filter((address) => address !== ''))
@@ -32,7 +32,7 @@ function obstacle(call: NativeFrame, address: Address): number {
   return code === ResultCode.accountMissing ? ResultCode.done : code
 }
 
-/** The codes from -53002 on. Chains of 2.11 return only their low 64 bits. */
+/** An error code from -53002 on, as this chain returns it. Chains of 2.11 return only its low 64 bits. */
 function codeIn({ rules }: NativeFrame, code: number): bigint {
   return rules.truncatesGasCodes === true ? BigInt.asUintN(64, BigInt(code)) : BigInt(code)
 }

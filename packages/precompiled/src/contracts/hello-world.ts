@@ -11,7 +11,7 @@ import { capacityOf, fieldOf, newRow, ownTable } from './rows.ts'
 const KEY = 'hello_key'
 const VALUE = 'value'
 
-/** Any first call creates the table. */
+/** Opens the table of the contract. Any first call creates it. */
 function openTable({ tables, rules, gas }: NativeFrame): Table {
   const name = userTable('hello_world', rules)
   const definition: TableDefinition = { name, keyField: 'key', valueFields: VALUE }

@@ -8,14 +8,14 @@ import { refuseAsStorage } from '../framework/refusal.ts'
 
 export const FIELD_NAME_BYTES_MAX = 64
 export const FIELD_NAMES_BYTES_MAX = 1024
-/** Maximum length that Permission accepts, including the prefix. */
+/** The longest name of a table that the contract Permission accepts, including the prefix. */
 export const GRANT_TABLE_NAME_BYTES_MAX = 64
 const KEY_BYTES_MAX = 255
 export const VALUE_BYTES_MAX = 16_777_215
 export const CNS_NAME_BYTES_MAX = 128
 export const CNS_VERSION_BYTES_MAX = 128
 
-/** Fails as the contract or as the storage. */
+/** Fails the call with a message, as a refusal of either the contract or the storage layer. */
 type Refuse = (text: ByteText) => never
 
 /** Fails for longer text, with the message that appears in receipts. */

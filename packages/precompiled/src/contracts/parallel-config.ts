@@ -17,7 +17,7 @@ import { selectorNumber } from '../framework/dispatch.ts'
 import { assertSpeaksFor } from '../safe-rules.ts'
 import { newRow, ownTable, where } from './rows.ts'
 
-/** Key of every row in such a table. */
+/** The key of every row in a contract's table of parallel functions. */
 export const PARALLEL_KEY = 'parallel'
 
 /** Decimal text of a function selector. Its signature is not checked. */

@@ -27,7 +27,7 @@ const CRITICAL_TYPES: ReadonlyMap<string, ElementaryType> = new Map([
 export class ParallelFunctions {
   readonly #tables: StateTables
   readonly #rules: VersionRules
-  /** By contract and selector. */
+  /** The types of the conflict parameters that were read so far, by contract and selector. */
   readonly #known = new Map<Address, Map<number, readonly ElementaryType[] | undefined>>()
 
   constructor(tables: StateTables, rules: VersionRules) {

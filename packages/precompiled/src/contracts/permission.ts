@@ -51,7 +51,7 @@ function tableOf(name: ByteText, rules: VersionRules): string {
 function grant(call: NativeFrame, name: ByteText, addressText: ByteText): number {
   const { tables, rules } = call
   const address = rules.hasCommittee ? lowerCase(addressText) : addressText
-  // Opened first, so that its current access list applies.
+  // The table of permissions is opened first, so that its current access list applies.
   accessTable(tables)
   if (rules.hasCommittee) {
     if (name === SystemTableName.tableAccess) return ResultCode.committeeGoverned
@@ -116,7 +116,8 @@ function revokeWrite(call: NativeFrame, contract: Address, user: Address): numbe
   if (rules.hasCommittee) {
     const account = tables.open(unwanted.table)
     if (account === undefined) return ResultCode.noAuthorized
-    // Otherwise nobody could remove a list that the creator of a vault has left.
+    // The committee may clear the list of a contract without managers. Otherwise nobody could remove a list that the creator of a vault has
+    // left.
     const isCleared = isUnmanaged(call, account) && isOfCommittee(call)
     if (!isOfManager(call, account) && !isCleared) return ResultCode.noAuthorized
   }

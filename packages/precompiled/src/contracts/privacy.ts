@@ -10,14 +10,14 @@ import { refuse } from '../framework/refusal.ts'
 import type { NativePrivacy } from '../native-privacy.ts'
 
 /**
- * The reference declares `bool`. Its error codes then read as `true` in Solidity before 0.8 and in clients, so that an
- * unreadable signature would be accepted. The output is the same for both types.
+ * The results of a signature check. The reference declares `bool`. Its error codes then read as `true` in Solidity before 0.8 and in
+ * clients, so that an unreadable signature would be accepted. The output is the same for both types.
  */
 const VERDICT = { valid: 1, invalid: 0 } as const
 
 const COMMON = { memory: 'calldata', unknown: ResultCode.unknownFunction } as const
 
-/** Only an answer of the cryptography is charged, not an error code. */
+/** The contracts Paillier, GroupSig and RingSig. They charge only for an answer of the cryptography, not for an error code. */
 export function privacyContracts(privacy: NativePrivacy): readonly NativeContract[] {
   return [paillier(privacy), groupSignature(privacy), ringSignature(privacy)]
 }

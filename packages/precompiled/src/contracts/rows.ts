@@ -61,7 +61,7 @@ export function where(tables: StateTables, field: string, value: ByteText): Cond
   return condition
 }
 
-/** A missing field is read as empty text. */
+/** The value of a field of a row. A missing field is read as empty text. */
 export function fieldOf(row: Pick<Entry, 'get'>, name: string): ByteText {
   return row.get(name) ?? ''
 }

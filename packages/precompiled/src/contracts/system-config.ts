@@ -26,7 +26,7 @@ export const ConfigKey = {
   chargerList: 'charger_list',
 } as const
 
-/** Accepted range, without `below`. */
+/** The accepted values of each numeric setting: from `from` up to, but not including, `below`. */
 const RANGES: Readonly<Record<string, { readonly from: bigint; readonly below?: bigint }>> = {
   [ConfigKey.txCountLimit]: { from: 1n },
   [ConfigKey.txGasLimit]: { from: 100_000n },
@@ -36,7 +36,7 @@ const RANGES: Readonly<Record<string, { readonly from: bigint; readonly below?: 
   [ConfigKey.consensusTimeout]: { from: 3n, below: 4_294_967n },
 }
 
-/** Stores the text unchanged, with signs and leading zeros. Only its value is checked. */
+/** Whether a setting may have this value. Only the value is checked: the text is stored unchanged, with signs and leading zeros. */
 function isAccepted(key: ByteText, value: ByteText, rules: VersionRules): boolean {
   if (key === ConfigKey.enableChargeManager) {
     return rules.hasAccountGas && (value === 'on' || value === 'off')

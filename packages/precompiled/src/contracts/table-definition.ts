@@ -11,20 +11,20 @@ import { FIELD_NAME_BYTES_MAX, FIELD_NAMES_BYTES_MAX } from './limits.ts'
 
 /** Error messages. They are part of receipts, so never change one. */
 export interface DefinitionTexts {
-  /** Fails as the contract or as the storage. */
+  /** Fails the call with a message, as a refusal of either the contract or the storage layer. */
   readonly refuse: (text: ByteText) => never
   readonly tableName: (name: ByteText) => ByteText
-  /** An empty field name, or one that starts with an underscore. */
+  /** The message for an empty field name, or one that starts with an underscore. */
   readonly fieldStart: (name: ByteText) => ByteText
   readonly fieldCharacters: (name: ByteText) => ByteText
   readonly duplicate: (name: ByteText) => ByteText
 }
 
 export interface DefinitionRequest {
-  /** Without the prefix of user tables. May be empty. */
+  /** The name of the table, without the prefix of user tables. May be empty. */
   readonly name: ByteText
   readonly keyField: ByteText
-  /** Separated by commas. Blanks around a name are ignored. */
+  /** The names of the value fields, separated by commas. Blanks around a name are ignored. */
   readonly valueFields: ByteText
 }
 

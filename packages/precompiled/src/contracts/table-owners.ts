@@ -12,19 +12,19 @@ import { committedConfig } from './system-config.ts'
 
 type Frame = NativeFrame<unknown>
 
-/** No access list has this writer, so only a table without a list accepts it. */
+/** A writer that no access list has, so that only a table without a list accepts it. */
 const UNLISTED = 'unlisted'
 
 /** What the state before a block says about the owners of tables. */
 interface Owners {
   readonly areRecorded: boolean
-  /** With `safe_rules` from block 0 on, only native contracts have tables without an owner. */
+  /** Whether only native contracts have tables without an owner, as with `safe_rules` from block 0 on. */
   readonly areComplete: boolean
   /** With `safe_rules`: the owners that were read. */
   readonly committed: Map<string, string | undefined> | undefined
 }
 
-/** Each write asks, and the committed state of tables does not change. */
+/** Caches the rules and owners of tables for each block. Each write asks for them, and the committed state does not change. */
 const answers = new WeakMap<StateTables, Owners>()
 
 function ownersIn(tables: StateTables): Owners {
@@ -41,7 +41,7 @@ function ownersIn(tables: StateTables): Owners {
   return answer
 }
 
-/** Empty for a table without an owner. */
+/** The owner of a table, or empty text if it has none. */
 function ownerOf(tables: StateTables, table: string, { committed }: Owners): string {
   if (committed !== undefined && !committed.has(table))
     committed.set(table, committedConfig(tables, tableOwnerKey(table))?.value)

@@ -22,7 +22,10 @@ export function assertUnrestricted(call: NativeFrame, contract: Address): void {
     refuse('the contract is frozen or has an access list, so not everybody could use it')
 }
 
-/** Only a constructor may ask for it. Otherwise a stranger could disown any contract that forwards calls. */
+/**
+ * Removes the managers of the calling contract. Only its constructor may ask for that. Otherwise a stranger could disown any contract that
+ * forwards calls.
+ */
 export function renounceManagers(call: NativeFrame): void {
   const account = viewAccount(call, call.sender)
   const isNew = account.exists && !account.hasCode && managersOf(account.table).length > 0
@@ -48,8 +51,8 @@ export function restrict(
 }
 
 /**
- * Without a committee, every account has all rights in an open group. Once the group has a vault, only its sealers have
- * them. Functions that check an appointment, or the manager of a contract, are not concerned.
+ * Fails an administrative call that only sealers may make. Without a committee, every account has all rights in an open group. Once the
+ * group has a vault, only its sealers have them. Functions that check an appointment, or the manager of a contract, are not concerned.
  */
 export function assertMayAdminister(call: NativeFrame<unknown>, rule: Administration): void {
   const { tables, origin, sender } = call

@@ -75,14 +75,14 @@ function planOf(call: NativeFrame, { waiting, working }: Sealers): Plan {
   return { wanted, isNotified, isDue: isEarly || isEpochEnd(call, parent) }
 }
 
-/** Counted from the block that set the epoch length. */
+/** Whether an epoch ends with the parent block. Epochs are counted from the block that set their length. */
 function isEpochEnd(call: NativeFrame, parent: number): boolean {
   const epoch = committedConfig(call.tables, ConfigKey.rpbftEpochBlockNum)
   const blocks = numberOf(call, ConfigKey.rpbftEpochBlockNum, epoch)
   return (parent - (epoch?.enableNumber ?? 0)) % blocks === 0
 }
 
-/** Digits in either case, with or without `0x`. An odd number of digits is aligned to the right. */
+/** Whether the text is this hash, with digits in either case and with or without `0x`. An odd number of digits is aligned to the right. */
 function isHashText(text: ByteText, hash: Uint8Array): boolean {
   const digits = text.replace(/^0x/, '').toLowerCase()
   return digits.padStart(digits.length + (digits.length % 2), '0') === toHex(hash)
@@ -180,7 +180,7 @@ export function workingSealerManager(crypto: NativeCrypto): NativeContract {
       builtIn('rotateWorkingSealer(string publicKey, string input, string proof)', {
         administers: { ...IN_OPEN_GROUPS, checksCaller: true },
         permission: 'an account of a working sealer; sent by the leader as first of a block',
-        // C++ nodes hash the hexadecimal text of the code.
+        // C++ nodes hash this text of their code, with its C++ types, for the selector.
         selectorText: 'rotateWorkingSealer(std::string, std::string, std::string)',
         run: (call, publicKey, input, proof) => rotate(call, crypto, { publicKey, input, proof }),
       }),

@@ -15,7 +15,7 @@ const TOPICS_MAX = 4
 const LOWEST_CODE = -59_999
 const WIDE = /[\u0100-\uFFFF]/
 
-/** Contracts of 2.x return their error codes where they declare `uint256`. Amounts are bigints, and never match. */
+/** Whether a value is an error code, which contracts of 2.x return where they declare `uint256`. Amounts are bigints, and never match. */
 function isErrorCode(value: unknown): boolean {
   return (
     typeof value === 'number' &&
@@ -107,7 +107,7 @@ export function assertGas(gas: number): void {
 const isTopic = (topic: unknown): boolean =>
   topic instanceof Uint8Array && topic.length === WORD_BYTES
 
-/** The result is a copy, because the contract may use its buffers again. */
+/** Checks a log of a custom contract and returns a copy, because the contract may use its buffers again. */
 export function asLog({ address, topics, data }: LogEntry): LogEntry {
   const hasTopics =
     Array.isArray(topics) && topics.length <= TOPICS_MAX && Array.from(topics).every(isTopic)

@@ -57,10 +57,10 @@ function checkedFunction<TSelf>(
   const { existsIn, criticalFields } = called
   return {
     ...called,
-    // They are charged below, where the sum is checked.
+    // The declared charges are applied below, where the sum is checked.
     charges: [],
     existsIn: existsIn && ((...terms) => attempt(() => existsIn(...terms)) ?? true),
-    // Keys only predict conflicts, so a substitute for invalid ones changes no result.
+    // Conflict keys only predict conflicts, so a substitute for invalid ones changes no result.
     criticalFields:
       criticalFields &&
       ((args) => {
@@ -69,7 +69,7 @@ function checkedFunction<TSelf>(
       }),
     run: (frame, args) =>
       runChecked(place, frame, (guarded) => {
-        // If it has failed in the search for the function, it now fails the call.
+        // If `existsIn` has failed in the search for the function, it fails the call here.
         if (frame.rules !== undefined) assertSynchronous(existsIn?.(frame.rules, guarded.tables))
         const result = called.run(guarded, args.map(copyArgument))
         assertSynchronous(result)
@@ -82,7 +82,7 @@ function checkedFunction<TSelf>(
 
 const ONE_KEY: readonly string[] = ['']
 
-/** Bytes are views of the transaction, which a contract must not change. */
+/** Copies an argument of bytes, which is a view of the transaction that a contract must not change. */
 const copyArgument = (value: ArgumentValue): ArgumentValue =>
   value instanceof Uint8Array ? new Uint8Array(value) : value
 
@@ -140,7 +140,7 @@ function guardedMembers(frame: NativeFrame<unknown>): Partial<NativeFrame> {
   }
 }
 
-/** Kinds are compared by identity, so each has one wrapper. */
+/** The checked wrapper of each kind of object. Kinds are compared by identity, so each has only one. */
 const kinds = new WeakMap<NativeObject<never>, NativeObject<never>>()
 
 function checkedKind<TSelf>(kind: NativeObject<TSelf>): NativeObject<TSelf> {

@@ -32,7 +32,10 @@ export function exceptionText(cause: unknown): string | undefined {
   return `the contract threw ${isPlainObject ? 'an object' : String(cause)}`
 }
 
-/** The messages of errors differ between releases of Node.js and of this program, so no receipt has one. */
+/**
+ * The text of a receipt for an error of a contract. The messages of errors differ between releases of Node.js and of this program, so no
+ * receipt has one.
+ */
 function describeMistake(error: unknown): string | undefined {
   if (error instanceof Refusal) return 'refused with a reason that is not a string'
   if (error instanceof Mistake) return error.message
@@ -48,7 +51,7 @@ function describeMistake(error: unknown): string | undefined {
 const UTF8_OR_CHARACTER =
   /[\u00C2-\u00DF][\u0080-\u00BF]|[\u00E0-\u00EF][\u0080-\u00BF]{2}|[\u00F0-\u00F4][\u0080-\u00BF]{3}|(\P{ASCII})/gu
 
-/** A message may mix the author's own words with arguments, which are byte text already. */
+/** A message as byte text. It may mix the author's own words with arguments, which are byte text already. */
 function readable(text: string): ByteText {
   return text.replaceAll(UTF8_OR_CHARACTER, (all, character?: string) =>
     character === undefined ? all : utf8ToText(character),

@@ -2,7 +2,7 @@
 import type { Logger } from '@bcos-ts/common'
 import type { NativeContracts } from '@bcos-ts/protocol/ports'
 
-/** A contract may take the names of tables from its callers, who must not be able to fill the log. */
+/** The most warnings of shared tables. A contract may take the names of tables from its callers, who must not be able to fill the log. */
 const WARNINGS_MAX = 100
 
 const MESSAGE = 'A native contract keeps state in a table that others can write'

@@ -1,6 +1,6 @@
 /**
- * A contract can start a timer, or other work with a callback. An exception in that callback would end the process, on
- * every node and again after each start. It comes too late for the receipt, so it becomes a warning.
+ * Catches the exceptions in callbacks that a contract has started, such as those of timers. They would end the process, on every node and
+ * again after each start. They come too late for the receipt, so they become warnings.
  * @module
  */
 /// <reference types="node" />
@@ -14,10 +14,10 @@ export function warnOfLateFailure(place: string, error: unknown): void {
 /** For each timer or request that a contract has started, even through others: its contract and function. */
 const places = new WeakMap<object, string>()
 let runningPlace: string | undefined
-/** The place of the callback that began last. A microtask has left its context when its exception arrives. */
+/** The contract and function of the callback that began last. A microtask has left its context when its exception arrives. */
 let lastPlace: string | undefined
 let hook: AsyncHook | undefined
-/** The hook slows down every promise of its thread, so it stays on only after a contract has left work behind. */
+/** Whether a contract has left work behind. Only then does the async hook stay on, because it slows down every promise of its thread. */
 let hasStrayWork = false
 
 function currentPlace(): string | undefined {
@@ -34,7 +34,10 @@ function noteWork(_id: number, _type: string, _triggerId: number, resource: obje
   process.on('uncaughtExceptionMonitor', catchOfContract)
 }
 
-/** A monitor runs before all handlers. Unlike a handler, it leaves the exceptions of other code as they are. */
+/**
+ * Turns an uncaught exception of a contract into a warning. As a monitor it runs before all handlers and, unlike a handler, leaves the
+ * exceptions of other code as they are.
+ */
 function catchOfContract(_: unknown, origin: NodeJS.UncaughtExceptionOrigin): void {
   const place = origin === 'unhandledRejection' ? currentPlace() : lastPlace
   if (place === undefined || process.hasUncaughtExceptionCaptureCallback()) return
@@ -44,7 +47,7 @@ function catchOfContract(_: unknown, origin: NodeJS.UncaughtExceptionOrigin): vo
   })
 }
 
-/** `place` names the contract and the function. */
+/** Runs code of a contract, and watches the callbacks that it starts. `place` names the contract and the function. */
 export function watchingCallbacks<T>(place: string, run: () => T): T {
   hook ??= globalThis.process?.getBuiltinModule?.('node:async_hooks').createHook({
     init: noteWork,

@@ -1,19 +1,22 @@
 /**
- * A contract can start a promise that it does not return, as in `list.forEach(async …)`. Node.js would end the process
- * when that promise is rejected, on every node and again after each start.
+ * Watches the promises that a contract starts and does not return, as in `list.forEach(async …)`. Node.js would end the process when such a
+ * promise is rejected, on every node and again after each start.
  * @module
  */
 /// <reference types="node" />
 import { Mistake } from './mistake.ts'
 import { warnOfLateFailure } from './stray-callbacks.ts'
 
-/** Only `inspect` tells the state of a promise at once. */
+/** Whether a promise is already rejected. Only `inspect` tells its state at once. */
 function isRejected(promise: Promise<unknown>): boolean {
   const { inspect } = process.getBuiltinModule('node:util')
   return /^Promise \{\s+<rejected>/.test(inspect(promise, { depth: 0, colors: false }))
 }
 
-/** A rejection during the run is a {@link Mistake}. A later one cannot change the receipt, and becomes a warning. */
+/**
+ * Runs code of a contract, and watches the promises that it starts. A rejection during the run is a {@link Mistake}. A later one cannot
+ * change the receipt, and becomes a warning.
+ */
 export function watchingPromises<T>(place: string, run: () => T): T {
   const hooks = globalThis.process?.getBuiltinModule?.('node:v8').promiseHooks
   // A browser has no such hooks, and survives a rejection.

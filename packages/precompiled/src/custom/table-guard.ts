@@ -79,7 +79,7 @@ export class TableGuard {
     })
   }
 
-  /** A contract that only reads a table of users has no state in it, and is not reported. */
+  /** Reports that the running contract keeps state in a table of users. One that only reads such a table has no state in it, and is not reported. */
   #noteState(table: unknown): void {
     if (this.place !== undefined && typeof table === 'string' && isUserTable(table))
       this.onSharedTable?.(this.place, table)
@@ -110,8 +110,8 @@ export class TableGuard {
   }
 
   /**
-   * A row that is in a table changes the state when it is set, also after the state root. Tables know rows by their
-   * identity, so the row itself gets the guard.
+   * Guards a row that is in a table: setting it changes the state, also after the state root. Tables know rows by their identity, so the
+   * row itself gets the guard.
    */
   #guardRow(row: unknown): void {
     if (!isEntry(row)) return

@@ -20,7 +20,10 @@ function mismatch(): never {
   throw new Mismatch()
 }
 
-/** Returns `undefined` after a mismatch. Receipts must not have the messages of the codec, which may change. */
+/**
+ * Runs a conversion, and returns `undefined` if a value does not have its type. Receipts must not have the messages of the codec, which may
+ * change.
+ */
 function ifValid<T>(convert: () => T): T | undefined {
   try {
     return convert()
@@ -74,7 +77,7 @@ function listText(parameters: readonly AbiParameter[]): string {
   return `(${types.join(', ')})`
 }
 
-/** `decodeAbi` would replace invalid UTF-8, so that different texts would become equal. */
+/** The parameter with `bytes` in place of `string`. `decodeAbi` would replace invalid UTF-8, so that different texts would become equal. */
 function withTextAsBytes({ name, type, components }: AbiParameter): AbiParameter {
   return {
     name,
@@ -83,7 +86,7 @@ function withTextAsBytes({ name, type, components }: AbiParameter): AbiParameter
   }
 }
 
-/** Values that all have names are an object. */
+/** The values as an object if they all have names, and otherwise as a list. */
 export function fieldsOf(names: readonly string[], values: readonly unknown[]): unknown {
   return names.includes('')
     ? values

@@ -115,7 +115,7 @@ function untyped(signature: string, given: unknown): UntypedFunction {
   return definition
 }
 
-/** A misspelt option must not be ignored. */
+/** Throws unless the value is an object with only `known` keys, so that a misspelt option is not ignored. */
 function assertRecord(value: unknown, what: string, known?: readonly string[]): void {
   if (typeof value !== 'object' || value === null || Array.isArray(value))
     throw new InvalidDeclarationError(what, 'it must be an object')

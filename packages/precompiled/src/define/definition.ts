@@ -26,7 +26,7 @@ export interface ViewCall<TState = StateTypes, TIsView = true> {
   readonly isStatic: boolean
   /** The hash and the signatures of the chain. */
   readonly suite: CryptoSuite
-  /** Charges gas for a computation. Call it first: it fails the call if the transaction has done too much work. */
+  /** Charges gas for a computation. Call it before computing: it fails the call if the transaction has done too much work. */
   readonly charge: (gas: number | bigint) => void
 }
 
@@ -47,7 +47,7 @@ type Run<S, TState, TEvent> = (
 /** A function with options. */
 export interface FunctionDefinition<S, TState, TEvent> {
   readonly run: Run<S, TState, TEvent>
-  /** Calls without a common key may run in parallel. Wrong keys cost time, and change no result. */
+  /** The conflict keys of a call. Calls without a common key may run in parallel. Wrong keys cost time, and change no result. */
   readonly criticalFields?: (...args: InputsOf<S, 'decoded'>) => readonly (string | bigint)[]
   /** Accepts DELEGATECALL and CALLCODE. Any contract can then act as its caller. @default false */
   readonly allowsDelegatedCalls?: boolean
@@ -64,7 +64,7 @@ export interface ContractDefinition<
 > {
   /** The name in Solidity and in the messages of receipts. */
   readonly name: TName
-  /** From 0x5001 to 0xffff. The state belongs to the address. */
+  /** The address of the contract, from 0x5001 to 0xffff. The state belongs to the address. */
   readonly address: number
   /** One sentence for the Solidity interface. */
   readonly summary?: string
@@ -75,7 +75,7 @@ export interface ContractDefinition<
   /** The fingerprint of earlier code, if this code gives the same result for every call. Nodes then take one for the other. */
   readonly sameResultsAs?: string
   readonly state?: TState
-  /** As in Solidity: `Sent(address indexed to, uint256 amount)`. */
+  /** The events of the contract, declared as in Solidity: `Sent(address indexed to, uint256 amount)`. */
   readonly events?: readonly TEvent[]
   /** The functions by their signatures, such as `total(string name) view returns (uint256)`. */
   readonly functions: {

@@ -27,7 +27,7 @@ export class EventCodec {
   readonly signature: string
   readonly #inputs: readonly AbiParameter[]
   readonly #data: Codec
-  /** `undefined` for a field that is not indexed. */
+  /** The codec for the topic of each field, or `undefined` for a field that is not indexed. */
   readonly #topics: readonly (Codec | undefined)[]
   #first: { readonly suite: CryptoSuite; readonly topic: Uint8Array } | undefined
 
@@ -45,7 +45,7 @@ export class EventCodec {
     return this.#first.topic
   }
 
-  /** Returns `undefined` unless the values fit. `bytes` also counts the values of which a topic has only the hash. */
+  /** The log of an event, or `undefined` unless the values fit. `bytes` also counts the values of which a topic has only the hash. */
   encode(values: readonly unknown[], suite: CryptoSuite): (Log & { bytes: number }) | undefined {
     const data = this.#data.encode(values.filter((_, at) => this.#topics[at] === undefined))
     if (data === undefined || values.length !== this.#inputs.length) return undefined

@@ -9,12 +9,12 @@ export const GAS = { readByte: 1, writtenByte: 50, log: 375, topic: 375, loggedB
 
 /** Estimates of time, in ms. They are powers of two, so that their sums are exact. */
 const WORK_MS = { step: 2 ** -5, byte: 2 ** -12, gas: 2 ** -18 } as const
-/** The work of one call: about as many writes, or as much computation, as the default gas limit pays for. */
+/** The most work of one call: about as many writes, or as much computation, as the default gas limit pays for. */
 const CALL_MS_MAX = 1024
 
 /**
- * The frame with a limit for this call. A native contract pays its gas only after it has run, and not at all when it
- * fails. So this limit is what ends a loop whose length the caller has chosen.
+ * The frame with a limit of work for this call. A native contract pays its gas only after it has run, and not at all when it fails. So this
+ * limit is what ends a loop whose length the caller has chosen.
  */
 export function withWorkLimit(frame: NativeFrame): NativeFrame {
   let usedMs = 0

@@ -26,7 +26,10 @@ function typeText({ type, components }: AbiParameter): string {
   return fields === undefined ? type : type.replace('tuple', () => `(${fields.join(', ')})`)
 }
 
-/** Keys and values are hexadecimal text and keys are short, so that they fit into the columns of every SQL engine. */
+/**
+ * One state variable of a defined contract. Its keys and values are hexadecimal text and keys are short, so that they fit into the columns
+ * of every SQL engine.
+ */
 export class StateVariable {
   readonly name: string
   /** The type in one spelling. The names of fields count, because two fields of one type could change places. */
@@ -54,7 +57,7 @@ export class StateVariable {
       get: (...keys) => this.#decode(this.#read(access.toRead(), keys)),
       has: (...keys) => this.#read(access.toRead(), keys) !== '',
       set: (...all) => this.#write(access.toWrite(), all.slice(0, -1), this.#encode(all.at(-1))),
-      // A removed row would stay in the list of its key, which would grow with each new value.
+      // Deleting writes an empty value. A removed row would stay in the list of its key, which would grow with each new value.
       delete: (...keys) => this.#write(access.toWrite(), keys, ''),
     }
   }

@@ -53,7 +53,7 @@ type Elementary<T, D> = T extends 'string'
 
 type Either<D, TDecoded, TToEncode> = D extends 'decoded' ? TDecoded : TToEncode
 
-/** Short arrays of a fixed length are tuples. */
+/** The type of an array of a fixed length. A short one is a tuple. */
 type Repeated<V, TLength, TItems extends V[] = []> = `${TItems['length']}` extends TLength
   ? Readonly<TItems>
   : TItems['length'] extends 16
@@ -70,7 +70,7 @@ type InArrays<V, S, D> = S extends `${string}[${infer Length}]${infer Rest}`
 
 type Unnamed<P> = P extends unknown ? ([NameOf<P>] extends [never] ? P : never) : never
 
-/** Parameters that all have names are an object. */
+/** The type of the values of a parameter list: an object if all parameters have names. */
 type Fields<Ps extends unknown[], TValues extends unknown[]> = [Unnamed<Ps[number]>] extends [never]
   ? { readonly [At in keyof Ps & `${number}` as NameOf<Ps[At]>]: TValues[At & keyof TValues] }
   : Readonly<TValues>
@@ -126,7 +126,7 @@ export type LoggedEvent<S> = S extends string
 
 /** A state variable in a `view` function. The arguments are the keys of its mappings. */
 export interface ReadableVariable<TKeys extends unknown[], TValue> {
-  /** Without a value it returns zero, `false` or an empty text or list, as in Solidity. */
+  /** The stored value. If none is set, it returns zero, `false` or an empty text or list, as in Solidity. */
   get(...keys: TKeys): TValue
   /** Whether a value is set, even a zero. */
   has(...keys: TKeys): boolean

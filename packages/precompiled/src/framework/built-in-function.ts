@@ -11,17 +11,17 @@ import {
   type NativeFunction,
 } from './declaration.ts'
 
-/** In a closed group, the function runs when enough members have sent the same call. */
+/** Marks a function that runs in a closed group when enough members have sent the same call. */
 export const BY_VOTE: Administration = { inClosedGroup: 'vote' }
-/** The same for a function whose first argument is the contract that it manages. */
+/** Like {@link BY_VOTE}, for a function whose first argument is the contract that it manages. */
 export const MANAGES_CONTRACT: Administration = { inClosedGroup: 'vote', managesContract: true }
-/** A closed group refuses the function, because its sealers are the committee and change roles in another way. */
+/** Marks a function that a closed group refuses, because its sealers are the committee and change roles in another way. */
 export const IN_OPEN_GROUPS: Administration = { inClosedGroup: 'refuse' }
-/** An account that a vote has appointed calls the function alone, but never through a contract. */
+/** Marks a function that an account calls alone once a vote has appointed it, but never through a contract. */
 export const BY_APPOINTEE: Administration = { inClosedGroup: 'direct' }
-/** The function checks rights and counts votes itself. */
+/** Marks a function that checks rights and counts votes itself. */
 export const BY_OWN_RULES: Administration = { inClosedGroup: 'run' }
-/** The same for a function whose votes are cast by people, and not by the agents of an alliance. */
+/** Like {@link BY_OWN_RULES}, for a function whose votes are cast by people, and not by the agents of an alliance. */
 export const BY_OWN_VOTE: Administration = { inClosedGroup: 'run', isVotedByPeople: true }
 
 type Declared<S extends string> = S extends `${string}) ${'view' | 'pure'}${string}`

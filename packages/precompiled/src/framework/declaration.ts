@@ -43,7 +43,7 @@ export interface NativeFrame<TSelf = undefined> {
   readonly origin: Address
   /** Immediate caller: a contract, or the origin itself. */
   readonly sender: Address
-  /** See `NativeCall` for these three. */
+  /** Whether the call is delegated. See `NativeCall` for this field, `isStatic` and `emitLog`. */
   readonly isDelegated?: NativeCall['isDelegated']
   readonly isStatic?: NativeCall['isStatic']
   readonly emitLog?: NativeCall['emitLog']
@@ -53,7 +53,7 @@ export interface NativeFrame<TSelf = undefined> {
   /** Whether the sealers of a closed group have voted for this call. It then has every permission. */
   readonly isDecided?: boolean
   readonly gas: GasMeter
-  /** See `NativeCall.mayWork`. */
+  /** Whether the transaction may do this much further work. See `NativeCall.mayWork`. */
   readonly mayWork: (ms: number) => boolean
   /** See `NativeCall.noteWork`. */
   readonly noteWork?: NativeCall['noteWork']
@@ -77,7 +77,7 @@ export class CodeWord {
     this.code = code
   }
 
-  /** A module of parts may use another copy of this package than its node. No other result has a `code`. */
+  /** Recognises a code word by its `code`, which no other result has. A module of parts may use another copy of this package than its node. */
   static [Symbol.hasInstance](value: unknown): boolean {
     return typeof value === 'object' && value !== null && 'code' in value
   }
@@ -85,7 +85,7 @@ export class CodeWord {
 
 /** Properties of a function in addition to its signature. */
 export interface FunctionDetails<TSelf, S extends string> {
-  /** Who may call it successfully, for documentation. */
+  /** Who may call the function successfully, for documentation. */
   readonly permission?: string
   /** Operations charged for every successful call. Charge variable costs in `run`. */
   readonly charges?: readonly Operation[]
@@ -121,9 +121,9 @@ export interface Administration {
   /** Whether the function administers in this state. @default always */
   readonly appliesIf?: (context: NativeContext) => boolean
   /**
-   * Chains with `direct_calls` have committed calls of this function by contracts, and their receipts must stay. So without
-   * the extension `ownership`, the execution does not fail such a call, and sealers refuse its transaction instead
-   * (protocol/execution §20).
+   * Whether sealers, and not the execution, keep contracts from calling this function. Chains with `direct_calls` have committed such
+   * calls, and their receipts must stay. So without the extension `ownership`, the execution does not fail such a call, and sealers refuse
+   * its transaction instead (protocol/execution §20).
    */
   readonly isGuardedBySealers?: true
 }
@@ -145,7 +145,7 @@ export interface NativeFunction<TSelf = undefined> {
   readonly permission: string | undefined
   readonly charges: readonly Operation[]
   readonly existsIn?: ((rules: VersionRules, tables?: StateTables) => boolean) | undefined
-  /** Only built-in functions have it. */
+  /** How the function administers the group. Only built-in functions have this field. */
   readonly administration?: Administration
   readonly criticalFields: ((args: readonly ArgumentValue[]) => readonly ByteText[]) | undefined
   run(call: NativeFrame<TSelf>, args: readonly ArgumentValue[]): NativeResult
@@ -173,15 +173,15 @@ export interface FunctionTable<TSelf> {
   readonly memory: 'calldata' | 'output'
   readonly unknown: UnknownFunction<TSelf>
   readonly functions: readonly NativeFunction<TSelf>[]
-  /** The logs that it emits, as in Solidity: `Sent(address indexed to, uint256 amount)`. */
+  /** The events that the contract emits, as in Solidity: `Sent(address indexed to, uint256 amount)`. */
   readonly events?: readonly string[]
-  /** The same events as parsed by `defineContract`. */
+  /** The entries of `events` as `defineContract` has parsed them. */
   readonly eventAbi?: readonly AbiItem[]
 }
 
 /** A contract at a fixed address. */
 export interface NativeContract extends FunctionTable<undefined> {
-  /** Such as `0x1000`. Custom contracts use 0x5001 to 0xffff. */
+  /** The address of the contract, such as `0x1000`. Custom contracts use 0x5001 to 0xffff. */
   readonly address: number
   /** The contract exists only in groups with this extension, or all of a list, from the block after the vote. @default in all groups */
   readonly extension?: ExtensionName | readonly ExtensionName[]
@@ -225,7 +225,7 @@ export function functionsOf<TSelf>(): DeclareFunction<TSelf> {
   }
 }
 
-/** Most functions of tables have up to two arguments, and the engine calls them faster without `...`. */
+/** Calls `run` with the arguments. Most functions of tables have up to two, and the JavaScript engine calls them faster without `...`. */
 function spread<TSelf>(
   run: ErasedDetails<TSelf>['run'],
   call: NativeFrame<TSelf>,

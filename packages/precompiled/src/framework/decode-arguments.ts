@@ -10,7 +10,7 @@ import { recentTextAt } from './recent-texts.ts'
 import type { ArgumentValue, ElementaryType, InputParameter } from './signature.ts'
 
 const WORD = 32
-/** Words up to this one are positive, although the standard limit is `0x7f…` (protocol/native-contracts §3). */
+/** The largest word that is read as positive, although the standard limit is `0x7f…` (protocol/native-contracts §3). */
 const POSITIVE_MAX = (0x90n << 248n) - 1n
 
 /** Decodes the arguments that begin at `start`. Never fails. */
@@ -83,7 +83,7 @@ function wordAt(data: Uint8Array, at: number): Uint8Array {
   return data.subarray(at, at + WORD)
 }
 
-/** Most integers are small and are read without a DataView. */
+/** The integer in the word at `at`. Most integers are small and are read without a DataView. */
 function integerAt(data: Uint8Array, at: number): bigint {
   if (!isSmall(data, at)) return bytesToBigInt(data, at, at + WORD)
   return BigInt(uint48At(data, at + WORD - 6))
@@ -114,7 +114,7 @@ function readDynamic<T>(
   const offset = low64(data, head)
   const size = data.length - start
   if (add64(offset, 31) >= size) return undefined
-  // Accepted although it is outside of the data: the sum has overflowed, and there is nothing to read.
+  // The offset is accepted although it is outside of the data: the sum has overflowed, and there is nothing to read.
   if (add64(offset, 0) > size - WORD) return read(EMPTY_BYTES, 0, 0)
   const lengthAt = start + Number(offset)
   const length = low64(data, lengthAt)

@@ -66,7 +66,7 @@ export function solidityOf(...tables: readonly (NativeContract | NativeObject<ne
   return `${[header, ...texts].join('\n\n')}\n`
 }
 
-/** Before 0.8, compilers need a pragma for structs and for arrays of dynamic items. */
+/** Whether the declarations have structs or arrays of dynamic items, for which compilers before 0.8 need a pragma. */
 function needsSecondCoder({ functions, eventAbi = [] }: Described): boolean {
   return [...functions.flatMap(({ abi }) => abi ?? []), ...eventAbi]
     .flatMap(({ inputs = [], outputs = [] }) => inputs.concat(outputs))
@@ -121,7 +121,7 @@ function membersOf(table: Described, oldest: '0.4' | '0.8'): string[] {
 
 const RESERVED_NAME = 'Solidity reserves its name'
 
-/** The name of a function or event is part of its selector, so no other name can replace it. */
+/** The Solidity comment for a function or event that cannot be declared. Its name is part of its selector, so no other name can replace it. */
 const leftOut = (item: AbiItem, reason: string): string =>
   `    // The ${item.type} ${signatureOf(item)} cannot be declared: ${reason}.`
 

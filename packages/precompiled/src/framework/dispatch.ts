@@ -36,7 +36,7 @@ export class Dispatcher {
   }
 }
 
-/** The engine finds a signed integer in a map without allocating it. */
+/** A selector as a signed integer, which the JavaScript engine finds in a map without allocating it. */
 const keyOf = (bytes: Uint8Array): number => selectorNumber(bytes) | 0
 
 function indexBySelector<TSelf>(table: FunctionTable<TSelf>, suite: Suite): Map<number, number> {

@@ -12,9 +12,9 @@ import type { ResultValue } from './signature.ts'
 
 const WORD = 32
 const ADDRESS_BYTES = 20
-/** The code of success, which most receipts share. */
+/** The word 0: the code of success, which most receipts share. */
 const ZERO_WORD = new Uint8Array(WORD)
-/** The number of rows that most writes change. */
+/** The word 1: the number of rows that most writes change. */
 const ONE_WORD = bigIntToBytes(1n, WORD)
 const TRUE: ReadonlySet<NativeResult> = new Set([true, 'true', 1, 1n])
 
@@ -49,7 +49,7 @@ function abiWords(outputs: NativeFunction['outputs'], values: readonly NativeRes
   )
 }
 
-/** Tables answer most calls with addresses of 40 digits and with booleans. Returns `undefined` for all other values. */
+/** Encodes addresses of 40 digits and booleans, with which tables answer most calls. Returns `undefined` for all other values. */
 function plainWords(
   outputs: NativeFunction['outputs'],
   values: readonly NativeResult[],

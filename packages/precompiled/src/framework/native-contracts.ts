@@ -83,7 +83,10 @@ function scheduleFor(
   return scheduleOf([...new Set([...contractsOfExtensions, ...ofFormat]), ...custom])
 }
 
-/** A custom contract cannot be a later version of a built-in one, which every node must execute alike. */
+/**
+ * Throws unless a custom contract has a free address in its range. It cannot be a later version of a built-in one, which every node must
+ * execute alike.
+ */
 function assertFree({ name, address }: NativeContract, builtIn: readonly NativeContract[]): void {
   assertCustomAddress(name, address)
   const other = builtIn.find((one) => one.address === address)

@@ -10,7 +10,7 @@ export interface Instance {
   readonly self: never
 }
 
-/** Address of the first object. */
+/** The start of the counter of objects. The first object gets the address after it. */
 const COUNTER_START = 0x10000
 const FIRST_OBJECT: Address = nativeAddress(COUNTER_START + 1)
 const OBJECT_PREFIX = '0'.repeat(26)
@@ -23,19 +23,19 @@ export class ObjectRegistry implements NativeObjects {
   /** Called before `get` refuses an address. A C++ node ends there. */
   onWrongKind: (() => void) | undefined
   /**
-   * The kind and then the object, in the order of their addresses, with gaps for the objects of other threads. They live as long as
-   * their block, so an {@link Instance} for each would burden the garbage collector.
+   * Two slots for each object, its kind and then the object, in the order of their addresses, with gaps for the objects of other threads.
+   * They live as long as their block, so an {@link Instance} for each would burden the garbage collector.
    */
   #slots: unknown[] | undefined
-  /** The address of the first of them, as a number. */
+  /** The address of the first object in `#slots`, as a number. */
   #first = 0
-  /** A call of Solidity asks for its object three times. */
+  /** The object that was found last. A call of Solidity asks for its object three times. */
   #last: Instance | undefined
   #counter = COUNTER_START
   #isUsed = false
   #hasMissed = false
 
-  /** Includes the objects of other threads. */
+  /** The number of objects, including those of other threads. */
   get count(): number {
     return this.#counter - COUNTER_START
   }
@@ -81,7 +81,7 @@ export class ObjectRegistry implements NativeObjects {
     return this.#instanceAt(address)
   }
 
-  /** Unlike `find`, it does not note the use of an address that has no object. */
+  /** Whether the address has an object. Unlike `find`, it does not note the use of an address that has none. */
   has(address: Address): boolean {
     return this.#lookUp(address) !== undefined
   }

@@ -11,9 +11,9 @@ const UNSPECIFIED_FAILURE = 'PrecompiledError'
  */
 export class Refusal extends Error {
   override readonly name = 'Refusal'
-  /** As byte text. */
+  /** The message for the receipt, as byte text. */
   readonly text: ByteText
-  /** The storage layer refused. Before 2.7 its messages are not in receipts. */
+  /** Whether the storage layer has refused. Before 2.7 its messages are not in receipts. */
   readonly isOfStorage: boolean
 
   constructor(text: ByteText, isOfStorage = false) {
@@ -22,7 +22,7 @@ export class Refusal extends Error {
     this.isOfStorage = isOfStorage
   }
 
-  /** A module of parts may use another copy of this package than its node. The receipt must be the same. */
+  /** Also recognises a refusal from another copy of this package, which a module of parts may use. The receipt must be the same. */
   static override [Symbol.hasInstance](value: unknown): boolean {
     return value instanceof Error && value.name === 'Refusal' && 'isOfStorage' in value
   }
@@ -33,7 +33,7 @@ export function refuse(text: ByteText = UNSPECIFIED_FAILURE): never {
   throw new Refusal(text)
 }
 
-// Nearly every custom contract uses this function, and a bundle has it in the file of that contract.
+// Keeps the code of `refuse` out of fingerprints. Nearly every custom contract uses it, and a bundle has it in the file of that contract.
 withSource('refuse', refuse)
 
 /** Throws a `Refusal` of the storage layer. */

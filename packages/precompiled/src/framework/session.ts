@@ -41,7 +41,7 @@ export interface SessionInit {
   readonly schedule: Schedule
   readonly dispatcher: Dispatcher
   readonly gate: Gate
-  /** Only chains with custom contracts have one. */
+  /** The guard of the tables. Only chains with custom contracts have one. */
   readonly guard: TableGuard | undefined
 }
 
@@ -67,7 +67,10 @@ export class Session implements NativeSession {
     this.#dispatcher = init.dispatcher
   }
 
-  /** The sessions of single transactions never need them. */
+  /**
+   * The conflict parameters that contracts have declared. They are read at first use, because the sessions of single transactions never
+   * need them.
+   */
   get #parallelFunctions(): ParallelFunctions {
     return (this.#functions ??= new ParallelFunctions(this.#context.tables, this.#rules))
   }
@@ -120,7 +123,7 @@ export class Session implements NativeSession {
     }
   }
 
-  /** Call it for all transactions of a block before the first one is executed. */
+  /** The conflict keys of a call. Call it for all transactions of a block before the first one is executed. */
   criticalFields(
     address: Address,
     data: Uint8Array,
@@ -145,7 +148,7 @@ export class Session implements NativeSession {
       this.#parallelFunctions.open(address, bytesArgument(input, 'input'))
   }
 
-  /** Only the address of a contract that names an extension costs a read. */
+  /** The version of the contract that is in force at an address. Only a contract that names an extension costs a read. */
   #contractAt(address: Address): NativeContract | undefined {
     const versions = this.#schedule.get(address)
     return versions && versionInForce(versions, this.#blockNumber, this.#hasExtension)

@@ -10,12 +10,12 @@ const ALWAYS = `abstract address after anonymous as assembly bool break byte byt
   weeks wei while years`
 const LATER = `alias apply auto calldata constructor copyof define emit gwei immutable implements macro mutable override partial
   promise reference sealed sizeof supports typedef unchecked unicode virtual`
-/** Solidity 0.8 accepts these as names of functions, but some compiler refuses them for parameters. */
+/** The words that Solidity 0.8 accepts as names of functions, but that some compiler refuses for parameters. */
 const OF_PARAMETERS = 'fallback receive finney szabo super this _'
 
 const isIn = (words: string, word: string): boolean => words.split(/\s+/).includes(word)
 
-/** Such as `uint8`, `bytes32` or `fixed128x18`. */
+/** Whether the word is a Solidity type with a size, such as `uint8`, `bytes32` or `fixed128x18`. */
 function isSizedType(word: string): boolean {
   const [, kind = '', digits, decimals] =
     /^(u?int|bytes|u?fixed)([1-9]\d*)(?:x(\d+))?$/.exec(word) ?? []

@@ -3,7 +3,7 @@ import { freeName, freeNames } from './solidity-names.ts'
 
 /** Names the tuples of one Solidity interface. Tuples with the same fields are the same struct. */
 export class Structs {
-  /** The name for the text of the fields. */
+  /** The name of each struct, by the text of its fields. */
   readonly #names = new Map<string, string>()
   readonly #taken: Set<string>
 

@@ -68,7 +68,7 @@ const NO_BALANCE = new Uint8Array(2 * POINT_BYTES)
 export const NO_CREDIT: Uint8Array = new Uint8Array(4 * POINT_BYTES)
 const NO_MEMO = new Uint8Array(32)
 const GAS = 20_000
-/** Milliseconds on a slow processor for reading and adding the points of a call. */
+/** The work of reading and adding the points of a call, in milliseconds on a slow processor. */
 const WORK = 4
 
 /** The arguments of a transfer. */
@@ -86,7 +86,7 @@ export interface Order {
 export type PaymentClaim = Parameters<NativeHiddenTransfers['verifyTransfer']>[0]
 
 interface Taking {
-  /** Who may ask for it. */
+  /** The caller that may take the amount from the sender. */
   readonly caller?: Address
   /** What the proof is bound to besides its usual context. */
   readonly prefix?: Uint8Array
@@ -107,7 +107,7 @@ export class AssetBook {
     this.#proofs = proofs
   }
 
-  /** The asset gets the version of the group. */
+  /** Creates an asset, which gets the group's version of the rules. */
   create(call: NativeFrame, asset: ByteText, auditor: Uint8Array): void {
     if (groupUpgrade(call) !== undefined) return this.createV2(call, asset, auditor)
     call.noteWork?.(WORK)
@@ -149,7 +149,7 @@ export class AssetBook {
     if (isV2 && findAccount(call, asset, to) === undefined) {
       refuse('unknown account: its owner must open it first')
     }
-    // No sum of balances can then overflow.
+    // With this limit for the supply, no sum of balances can overflow.
     const supply = supplyOf(call, asset) + amount
     if (supply > SUPPLY_MAX) refuse('the supply is below 2^64')
     setSupply(call, asset, supply)
@@ -200,12 +200,12 @@ export class AssetBook {
     const isV2 = beginChange(call, asset)
     const supply = supplyOf(call, asset)
     if (amount > supply) refuse('the balance does not cover this')
-    // Otherwise the units would be destroyed, and their reserve would stay in the vault.
+    // A backed asset is withdrawn only through its vault. Otherwise the units would be destroyed, and their reserve would stay there.
     const caller = vaultManager(call, asset) === undefined ? from : assetNamed(call, asset).issuer
     if (caller !== from && caller !== call.sender)
       refuse('a backed asset is withdrawn through its vault')
     const statement = this.take(call, order, { caller })
-    // Equal to the public amount, with no blinding factor.
+    // The hidden amount must equal the public one, with no blinding factor.
     if (!equalBytes(this.#proofs.creditOf(statement), this.#proofs.publicCredit(amount))) {
       refuse('the proof is for another amount')
     }
@@ -218,7 +218,7 @@ export class AssetBook {
   collect(call: NativeFrame, collection: Collection): void {
     beginChange(call, collection.asset)
     const account = collectingAccount(call, collection)
-    // The note would be for another balance.
+    // After a further payment, the owner's note would be for another balance.
     if (collection.payments !== account.payments) refuse('the number of payments has changed')
     this.#collect(call, collection, account, account.pending)
   }
@@ -306,7 +306,7 @@ export class AssetBook {
     return receiver
   }
 
-  /** The id of an invoice is the x coordinate of a commitment to its amount. No other amount has that commitment. */
+  /** The x coordinate of the commitment to a payment's amount, which is the id of an invoice for it. No other amount has that commitment. */
   commitmentOf(statement: Uint8Array): Uint8Array {
     const whole = this.#proofs.addCredit(NO_BALANCE, this.#proofs.creditOf(statement)) ?? refuse()
     return whole.subarray(1, POINT_BYTES)
@@ -350,7 +350,7 @@ function collectingAccount(call: NativeFrame, { asset, owner, note }: Collection
   return accountOf(call, asset, owner)
 }
 
-/** The first byte of a compressed point is 2 or 3, for the two signs of y, and 0 for infinity. */
+/** Negates compressed points. The first byte of each is 2 or 3, for the two signs of y, and 0 for infinity. */
 function negated(points: Uint8Array): Uint8Array {
   return points.map((byte, at) => (at % POINT_BYTES === 0 && byte !== 0 ? byte ^ 1 : byte))
 }
@@ -385,7 +385,7 @@ function contextOf(
   )
 }
 
-/** Arguments name the accounts, because lanes plan with arguments only. */
+/** Fails the call unless it comes from the named owner. Arguments name the accounts, because lanes plan with arguments only. */
 export function assertOwner({ sender }: NativeFrame, owner: Address): void {
   if (sender !== owner) refuse('only the owner of the account can do this')
 }

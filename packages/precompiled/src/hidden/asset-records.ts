@@ -13,7 +13,7 @@ import type { NativeFrame } from '../framework/declaration.ts'
 import { refuse } from '../framework/refusal.ts'
 import { type AccountId, type HiddenAccount, NAME_BYTES_MAX, type Tables } from './asset-rows.ts'
 
-/** The number of holders of an asset, and of records of an account. */
+/** The table with the number of holders of each asset, and of records of each account. */
 const COUNTS: TableDefinition = { name: 'h_counts', keyField: 'list', valueFields: 'count' }
 const HOLDERS: TableDefinition = { name: 'h_holders', keyField: 'holder', valueFields: 'owner' }
 const RECORDS: TableDefinition = {
@@ -29,14 +29,14 @@ const INVOICES: TableDefinition = {
 
 export const RECORD_TABLES: readonly TableDefinition[] = [COUNTS, HOLDERS, RECORDS, INVOICES]
 
-/** An issue comes from the zero address, and a withdrawal goes to it. */
+/** A payment, an issue or a withdrawal. An issue comes from the zero address, and a withdrawal goes to it. */
 export interface Movement {
   readonly from: Address
   readonly to: Address
   readonly memo: Uint8Array
-  /** Of an issue or withdrawal. 0 for a payment. */
+  /** The public amount of an issue or withdrawal. 0 for a payment. */
   readonly amount: bigint
-  /** Of a payment: both halves of the amount, and their handles for sender, receiver and auditor. Otherwise empty. */
+  /** The encrypted amount of a payment: both halves, and their handles for sender, receiver and auditor. Otherwise empty. */
   readonly amounts: Uint8Array
 }
 
@@ -105,7 +105,7 @@ export function recordCount(call: Tables, account: AccountId): bigint {
   return findCount(call, keyOf(...account)) ?? 0n
 }
 
-/** Fails for a record of the current block. */
+/** A record of an account from an earlier block. Fails for a record of the current block. */
 export function finalRecord(
   call: NativeFrame,
   account: AccountId,
@@ -116,7 +116,7 @@ export function finalRecord(
   return { blockNumber: Number(fieldOf(row, 'block')), ...movementOf(row) }
 }
 
-/** Also one of the current block. */
+/** A record of an account, also if it is from the current block. */
 export function storedRecord(call: Tables, account: AccountId, index: bigint): Movement {
   return movementOf(find(call, RECORDS, keyOf(...account, index)) ?? refuse())
 }
@@ -180,13 +180,13 @@ export function logPayment(
   })
 }
 
-/** The zero address unless an earlier block has the payment. */
+/** The account that has paid an invoice, or the zero address unless an earlier block has the payment. */
 export function payerOf(call: NativeFrame, receiver: AccountId, invoice: Uint8Array): Address {
   const row = find(call, INVOICES, keyOf(...receiver, toHex(invoice)))
   return isFinal(call, row) ? fieldOf(row, 'payer') : ZERO_ADDRESS
 }
 
-/** A refused creation can undo a payment of the same transaction after a contract has seen it. */
+/** Whether a row is from an earlier block. A refused creation can undo a payment of the same transaction after a contract has seen it. */
 function isFinal({ blockNumber }: NativeFrame, row: Entry | undefined): row is Entry {
   return row !== undefined && Number(fieldOf(row, 'block')) < blockNumber
 }

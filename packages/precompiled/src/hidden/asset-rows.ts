@@ -14,7 +14,7 @@ const ASSETS: TableDefinition = {
   keyField: 'asset',
   valueFields: 'issuer,auditor',
 }
-/** Apart from the assets, which transfers read: an issue does not disturb them. */
+/** The table of supplies. It is apart from that of the assets, which transfers read, so that an issue does not disturb them. */
 const SUPPLIES: TableDefinition = { name: 'h_supplies', keyField: 'asset', valueFields: 'supply' }
 const ACCOUNTS: TableDefinition = {
   name: 'h_accounts',
@@ -41,11 +41,11 @@ export interface HiddenAccount {
   readonly balance: Uint8Array
   /** Payments that are not in the balance yet. */
   readonly pending: Uint8Array
-  /** Number of these payments. */
+  /** The number of pending payments. */
   readonly payments: bigint
   /** Number of changes of the balance. It makes each proof valid once. */
   readonly counter: bigint
-  /** Written by the owner, for the owner. */
+  /** A note that the owner has written for itself. */
   readonly note: Uint8Array
 }
 

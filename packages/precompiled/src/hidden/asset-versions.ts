@@ -13,7 +13,7 @@ import { keyOf, RECORD_TABLES } from './asset-records.ts'
 import { ASSET_TABLES, assetNamed } from './asset-rows.ts'
 
 const UPGRADES: TableDefinition = { name: 'h_upgrades', keyField: 'asset', valueFields: 'block' }
-/** The keys of assets are hexadecimal. */
+/** The key of the group's own row in the table of upgrades. No asset has it, because their keys are hexadecimal. */
 const GROUP = 'group'
 const GAS = 20_000
 
@@ -27,7 +27,10 @@ export function upgradeOf(call: NativeFrame, asset: ByteText): number | undefine
   return findUpgrade(call, keyOf(asset)) ?? groupUpgrade(call)
 }
 
-/** Version 2 takes changes only from the contract or account that asks for them, and only where a failure undoes them. */
+/**
+ * Fails a delegated or a static call. Version 2 takes changes only from the contract or account that asks for them, and only where a
+ * failure undoes them.
+ */
 export function assertPlainCall({ isDelegated, isStatic }: NativeFrame): void {
   if (isDelegated === true) refuse('a delegated call cannot change a hidden asset')
   if (isStatic === true) {
@@ -43,7 +46,7 @@ export function createTables({ tables }: NativeFrame): void {
   for (const table of [...ASSET_TABLES, ...RECORD_TABLES, UPGRADES]) tables.create(table, undefined)
 }
 
-/** For a new asset. */
+/** Records that a new asset has version 2 from its start. */
 export function startWithVersion2(call: NativeFrame, asset: ByteText): void {
   putUpgrade(call, keyOf(asset), 0)
 }

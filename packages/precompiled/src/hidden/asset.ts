@@ -44,7 +44,7 @@ export function hiddenAsset(proofs: NativeHiddenTransfers): NativeContract {
   }
 }
 
-/** The functions of both versions. */
+/** The functions that both versions of HiddenAsset have. */
 function commonFunctions(book: AssetBook): readonly NativeFunction[] {
   return [
     builtIn('createAsset(string asset, bytes auditor)', {

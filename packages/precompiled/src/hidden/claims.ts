@@ -15,7 +15,7 @@ import { accountKey, findAccount } from './asset-rows.ts'
 import { hiddenAsset } from './asset.ts'
 
 const SELECTOR_BYTES = 4
-/** An offer with the longest terms has less than 4 KiB. */
+/** The longest call data that is read for a claim. An offer with the longest terms has less than 4 KiB. */
 const CALL_BYTES_MAX = 8192
 
 /**

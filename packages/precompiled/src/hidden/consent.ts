@@ -29,7 +29,7 @@ function decidersOf(call: Tables): readonly Address[] {
   return isClosed(call) ? sealersOf(readGroup(call.tables)) : committeeOf(call.tables)
 }
 
-/** Names those who decide now. */
+/** A text that names those who decide for the group at present: its sealers or its committee. */
 export function presentGiver(call: Tables): string {
   return giverOf(isClosed(call) ? 'sealers' : 'committee', decidersOf(call))
 }
@@ -71,7 +71,10 @@ export function voteOfGroup(
   return code === 1 ? undefined : ResultCode.voteCounted
 }
 
-/** The first of the keys is required of every asset. An asset may keep one of the others. No keys end the requirement. */
+/**
+ * Sets the auditor keys that the group requires. The first is required of every asset. An asset may keep one of the others. No keys end the
+ * requirement.
+ */
 export function requireAuditor(
   call: NativeFrame,
   keys: Uint8Array,
@@ -91,7 +94,10 @@ export function requireAuditor(
   return 1
 }
 
-/** The requirement before this block. Only a group with the extension can have its row, so reading it changes no other chain. */
+/**
+ * The auditor keys that the group required before this block. Only a group with the extension can have their row, so reading it changes no
+ * other chain.
+ */
 export function requirementOf({ tables }: Tables): {
   readonly giver: string
   readonly keys: readonly string[]

@@ -21,7 +21,7 @@ interface IssuerCode {
   readonly bytes: number
   readonly issuerAt: readonly [getter: number, check: number]
   readonly decimalsAt: number
-  /** Of the code with zeros in the three places, in the suite for which it was compiled. */
+  /** The hash of the code with zeros in the three places, in the suite for which it was compiled. */
   readonly hash: string
 }
 
@@ -65,7 +65,10 @@ const ISSUER_CODES: readonly IssuerCode[] = [
   },
 ]
 
-/** Without `ownership`, any account can be the group, so the creator would decide alone. */
+/**
+ * Whether the extension `asset_creators` applies. It needs `ownership`: without that, any account can be the group, so the creator would
+ * decide alone.
+ */
 function hasAssetCreators({ tables }: Tables): boolean {
   return (
     committedConfig(tables, EXTENSION_KEYS.asset_creators) !== undefined && hasOwnership(tables)

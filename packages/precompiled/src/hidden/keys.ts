@@ -169,7 +169,7 @@ export class KeyBook {
     putSettlementAccount(call, id, { tallied: String(records), tally })
   }
 
-  /** The group agrees to a new key of the auditor. An empty key takes that back. */
+  /** Records that the group agrees to a new key of the auditor. An empty key takes that back. */
   allowAuditor(call: NativeFrame, asset: ByteText, key: Uint8Array): number {
     const { origin, sender } = call
     const old = this.#auditorOf(call, asset)
@@ -242,7 +242,10 @@ export class KeyBook {
   }
 }
 
-/** With the extension `ownership`, only its votes count. The vote that requires a key is also a consent to it. */
+/**
+ * Whether the group has agreed to this key of the auditor. With the extension `ownership`, only its votes count. The vote that requires a
+ * key is also a consent to it.
+ */
 function hasConsent(call: NativeFrame, asset: ByteText, key: Uint8Array): boolean {
   const giver = CONSENTS.find(call, keyOf(asset))?.('giver')
   const isNamed = settlementAccountOf(call, [asset, ZERO_ADDRESS])('next_key') === toHex(key)

@@ -220,7 +220,7 @@ export function paymentOf(offer: Offer): Payment {
   return { asset, from: offer('sender'), to: offer('receiver'), memo: fromHex(offer('memo')) }
 }
 
-/** The stored state, or `expired` or `void` for an open offer that can no longer be settled. */
+/** The state of an offer: the stored one, or `expired` or `void` for an open offer that can no longer be settled. */
 export function stateOf(call: NativeFrame, offer: Offer): string {
   if (offer('state') !== 'open') return offer('state')
   const { id, expires } = termsOf(fromHex(offer('terms')))
@@ -278,7 +278,7 @@ function checkedPriceAsset(
   return asset
 }
 
-/** It is empty for an offer that is no swap, or that is older than the extension `ownership`. */
+/** The asset in which the price of a swap is paid. It is empty for an offer that is no swap, or that is older than the extension `ownership`. */
 function priceAssetOf(binding: Row<'price'> | undefined): ByteText {
   return bytesToText(fromHex(binding?.('price') ?? ''))
 }

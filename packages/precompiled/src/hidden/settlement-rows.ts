@@ -45,7 +45,7 @@ class Rows<TField extends string> {
     return row && ((field) => fieldOf(row, field))
   }
 
-  /** Other fields keep their values. */
+  /** Writes the given fields of a row. Other fields keep their values. */
   put(
     { tables, gas }: NativeFrame,
     key: ByteText,

@@ -29,7 +29,10 @@ import {
 
 const OWNER = 'owner of the account'
 const NO_WORD = new Uint8Array(32)
-/** The UTF-8 of U+4000 to U+9FFF stands for Chinese. Classes of Unicode differ between releases of Node.js. */
+/**
+ * A name of letters, digits, `_`, `.`, `-` and Chinese characters. The UTF-8 of U+4000 to U+9FFF stands for Chinese, because classes of
+ * Unicode differ between releases of Node.js.
+ */
 const PLAIN_NAME = /^(?:[\w.-]|[\u00E4-\u00E9][\u0080-\u00BF]{2})+$/
 const UNIT_MAX = 10n ** 36n
 
@@ -77,7 +80,7 @@ function vaultFunctions(
           if (unit === 0n || unit > UNIT_MAX) refuse('a unit is from 1 to 10^36')
           if (hasOwnership(call.tables)) assertUnrestricted(call, call.sender)
           VAULTS.put(call, keyOf(asset), { token, unit: String(unit), manager })
-          // Its creator could otherwise freeze the money of all holders.
+          // The creator of the vault could otherwise freeze the money of all holders.
           removeAllManagers(call, call.sender)
         },
       },

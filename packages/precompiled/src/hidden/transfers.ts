@@ -11,7 +11,7 @@ import type { NativeHiddenTransfers } from '../native-hidden-transfers.ts'
 import { groupUpgrade } from './asset-versions.ts'
 
 const GAS = { transfer: 100_000, sum: 3000, member: 10_000 } as const
-/** Milliseconds on a slow processor, for the limit of a transaction. */
+/** The work of each operation, in milliseconds on a slow processor. It counts for the limit of a transaction. */
 const WORK = { transfer: 15, sum: 1, member: 1 } as const
 const KEY_BYTES = 33
 const CREDIT_BYTES = 4 * KEY_BYTES
@@ -19,7 +19,7 @@ const CREDIT_BYTES = 4 * KEY_BYTES
 const HASHED_BYTES = 4096
 const EMPTY = new Uint8Array(0)
 
-/** Fails when the transaction has done too much work. Unlike gas, work also counts when the call fails. */
+/** Counts work, and fails when the transaction has done too much. Unlike gas, work also counts when the call fails. */
 export function chargeWork({ mayWork }: Pick<NativeFrame, 'mayWork'>, ms: number): void {
   if (!mayWork(ms)) refuse('too many proofs in one transaction')
 }
@@ -34,7 +34,7 @@ function chargeSum(call: NativeFrame): void {
   call.gas.add(GAS.sum)
 }
 
-/** Version 1 hashes any length for free. */
+/** Charges the work of hashing so many bytes. Version 1 hashes any length for free. */
 function chargeHashing(call: NativeFrame, bytes: number): void {
   if (bytes < HASHED_BYTES) return
   const ms = Math.floor(bytes / HASHED_BYTES)
@@ -68,7 +68,7 @@ export function hiddenTransfers(proofs: NativeHiddenTransfers): NativeContract {
         criticalFields: () => [],
         run(call, first, second) {
           chargeSum(call)
-          // Version 1 adds any number of points for the price of four.
+          // Version 1 of the hidden assets adds any number of points for the price of four.
           const isTooLong = first.length > CREDIT_BYTES && groupUpgrade(call) !== undefined
           if (!isTooLong) call.noteWork?.(WORK.sum * Math.floor(first.length / CREDIT_BYTES))
           const sum = isTooLong ? undefined : proofs.addEncrypted(first, second)

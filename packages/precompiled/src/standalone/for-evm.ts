@@ -40,7 +40,7 @@ export function forEvm<TContract extends DefinedContract>(
           .call(call)
     },
   }
-  // With these two, an EVM chooses among the versions at an address.
+  // With `since` and `assertVersions`, an EVM chooses among the versions at an address.
   const prepared = { ...standalone, since: sinceOf(contract), assertVersions }
   definitions.set(prepared, contract)
   return prepared

@@ -10,7 +10,7 @@ export type Code = (...args: never[]) => unknown
 
 /** Where a function was written, and what it can see there. */
 export interface Closure {
-  /** Equal for the functions of one file; empty for a function of the engine. */
+  /** The script that has the function. It is equal for the functions of one file, and empty for a function of the JavaScript engine. */
   readonly script: string
   /** The outer variables that any function of its scopes uses, without the global ones. */
   readonly variables: ReadonlyMap<string, unknown>
@@ -83,7 +83,7 @@ function inspect(session: Session, code: Code): Closure {
   }
 }
 
-/** A variable whose declaration has not run yet cannot be read. */
+/** The names and values of the variables of a scope. One whose declaration has not run yet cannot be read, and is left out. */
 function variablesOf(scope: object): [string, unknown][] {
   return Object.getOwnPropertyNames(scope).flatMap((name): [string, unknown][] => {
     try {
@@ -94,7 +94,7 @@ function variablesOf(scope: object): [string, unknown][] {
   })
 }
 
-/** A session within a thread answers before `post` returns. */
+/** Sends a request to the inspector, and returns its answer. A session within a thread answers before `post` returns. */
 // oxlint-disable-next-line typescript/no-explicit-any
 function post(session: Session, method: string, parameters: object = {}): any {
   const outcome: { error?: Error | null; answer?: object | undefined } = {}

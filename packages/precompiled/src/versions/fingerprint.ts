@@ -15,7 +15,7 @@ import { sinceOf } from './schedule.ts'
 import { sourceOf } from './source.ts'
 import { assignedBy, nodesOf, type Path, textOf, treeOf } from './syntax.ts'
 
-/** Each fingerprint is taken once, before a call can fill a cache of its contract. */
+/** The fingerprint of each contract. It is taken once, before a call can fill a cache of that contract. */
 const fingerprints = new WeakMap<NativeContract, string>()
 
 /** The versions of these custom contracts, earliest first. It needs Node.js. */
@@ -60,7 +60,7 @@ class Describer {
     this.#closureOf = closureOf
   }
 
-  /** `user` is the script of the function that uses the value. */
+  /** The text that stands for a value in a fingerprint. `user` is the script of the function that uses the value. */
   describe(value: unknown, user?: string): string {
     if (typeof value === 'string') return JSON.stringify(value)
     if (typeof value === 'bigint') return `${value}n`
@@ -109,7 +109,10 @@ class Describer {
     )
   }
 
-  /** A function that reads only `LIMITS.first` does not depend on the other members, which later versions add. */
+  /**
+   * The text for the part of a constant that a function reads. One that reads only `LIMITS.first` does not depend on the other members,
+   * which later versions add.
+   */
   #constant([name, ...members]: Path, value: unknown, user: string): string {
     const [member, ...rest] = members
     const isMember = member !== undefined && isReference(value) && Object.hasOwn(value, member)
@@ -127,7 +130,7 @@ const isCode = (value: object): value is Code => typeof value === 'function'
 const isPlain = (value: object): boolean =>
   Object.getPrototypeOf(Object.getPrototypeOf(value) ?? Object.prototype) === null
 const isNamespace = (value: object): boolean => Reflect.get(value, Symbol.toStringTag) === 'Module'
-/** A method can reach the other members through `this`. */
+/** Whether a value is a function that uses `this`, through which a method can reach the other members of its object. */
 const usesThis = (value: unknown): boolean =>
   typeof value === 'function' && /\bthis\b/.test(String(value))
 

@@ -12,7 +12,7 @@ import type { NativeContract } from '../framework/declaration.ts'
 /** The versions at each address, the latest first. */
 export type Schedule = ReadonlyMap<Address, readonly NativeContract[]>
 
-/** Throws `PRECOMPILED_INVALID_DECLARATION` for versions that cannot follow each other. */
+/** Orders the versions of these contracts by address. Throws `PRECOMPILED_INVALID_DECLARATION` for versions that cannot follow each other. */
 export function scheduleOf(contracts: readonly NativeContract[]): Schedule {
   for (const contract of contracts) assertConditions(contract)
   const latestFirst = contracts.toSorted((one, other) => sinceOf(other) - sinceOf(one))
@@ -52,7 +52,7 @@ export function assertConditions(contract: NativeContract): void {
     throw new InvalidDeclarationError(name, `there is no extension ${unknown}`)
 }
 
-/** All versions at an address share its state, so a variable must mean the same in each. */
+/** Throws unless the versions at an address can follow each other. They all share its state, so a variable must mean the same in each. */
 function assertSuccession(earliestFirst: readonly NativeContract[]): void {
   const types = new Map<string, string>()
   for (const [at, version] of earliestFirst.entries()) {

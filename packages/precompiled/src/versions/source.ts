@@ -4,7 +4,10 @@
  * @module
  */
 
-/** A registered symbol, because a module of parts may use another copy of this package than its node. */
+/**
+ * The key under which a function has its source. It is a registered symbol, because a module of parts may use another copy of this package
+ * than its node.
+ */
 const SOURCE = Symbol.for('bcos-ts.source')
 
 export const withSource = <T extends object>(source: unknown, wrapper: T): T =>

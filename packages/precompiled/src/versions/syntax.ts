@@ -7,7 +7,7 @@ import { type AnyNode, parseExpressionAt } from 'acorn'
 /** A variable and the members that follow it, such as `['LIMITS', 'first']`. */
 export type Path = readonly [string, ...string[]]
 
-/** The text of a function is read outside its file and its class. */
+/** The options of the parser. They are lenient, because the text of a function is read outside its file and its class. */
 const OPTIONS = {
   ecmaVersion: 'latest',
   allowImportExportEverywhere: true,
@@ -52,7 +52,7 @@ function pathOf(node: AnyNode): Path | undefined {
   return path && node.property.type === 'Identifier' ? [...path, node.property.name] : undefined
 }
 
-/** Positions, and choices of spelling. */
+/** The members of a syntax node that do not count: positions, and choices of spelling. */
 const IGNORED: ReadonlySet<string> = new Set(['start', 'end', 'shorthand', 'directive'])
 
 /** The text of a tree. `describe` gives that of each variable. */
