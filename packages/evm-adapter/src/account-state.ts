@@ -38,16 +38,16 @@ const Key = {
   authority: 'authority',
   frozen: 'frozen',
   remainGas: 'remain_gas',
-  /** The code was stored with the extension `ethereum`. */
+  /** Marks code that was stored with the extension `ethereum`. */
   ethereum: 'ethereum',
 } as const
 
 const VALUE = 'value'
-/** Memory for contract code. */
+/** The memory limit for the cache of contract code. */
 const CODE_BYTES_MAX = 64 * 1024 * 1024
 /** Memory overhead of a cache entry. */
 const CODE_OVERHEAD = 500
-/** Access lists do not apply to writes of the machine itself. */
+/** The options of a write without a writer: access lists do not apply to writes of the machine itself. */
 const NOBODY = { writer: undefined }
 const NO_CODE: VmCode = { bytes: EMPTY_BYTES }
 
@@ -86,7 +86,7 @@ class TableAccountState implements AccountState {
   readonly #shared: Shared
   /** Open tables. They stay open for the lifetime of this object. */
   readonly #open = new Map<Address, Table>()
-  /** Every transaction looks for the table of its sender, which rarely exists. A reused name is hashed once. */
+  /** The table name of each address. Every transaction looks for the table of its sender, which rarely exists, and a reused name is hashed once. */
   readonly #names = new Map<Address, string>()
 
   constructor(tables: StateTables, shared: Shared) {
@@ -278,7 +278,10 @@ class TableAccountState implements AccountState {
   }
 }
 
-/** Nonces and balances are in one table, so that a payee does not become a table of a database server. */
+/**
+ * The accounts of a group with the extension `ethereum`. Nonces and balances are in one table, so that a payee does not become a table of a
+ * database server.
+ */
 class EthereumAccounts extends TableAccountState implements EthereumAccountState {
   readonly #tables: StateTables
 
@@ -287,18 +290,18 @@ class EthereumAccounts extends TableAccountState implements EthereumAccountState
     this.#tables = tables
   }
 
-  /** A failed frame closes the tables that it has created. */
+  /** Open tables are not kept here, because a failed frame closes the tables that it has created. */
   protected override get keepsTables(): boolean {
     return false
   }
 
-  /** Continues the count of creations from before the extension. */
+  /** The nonce of an account. It continues the count of creations from before the extension `ethereum`. */
   override nonce(address: Address): bigint {
     const nonce = this.#totals().select(address)[0]?.get(Key.nonce)
     return nonce === undefined ? super.nonce(address) : BigInt(nonce)
   }
 
-  /** Balances from before the extension do not count: a flaw of 2.x lets a charger of gas make them up. */
+  /** The balance of an account. Balances from before the extension `ethereum` do not count: a flaw of 2.x lets a charger of gas make them up. */
   override balance(address: Address): bigint {
     return BigInt(this.#totals().select(address)[0]?.get(Key.balance) ?? 0n)
   }

@@ -2,11 +2,11 @@ import type { ByteText } from '@bcos-ts/common'
 
 /** Maximum number of entries, a prime: a megabyte per direction. */
 const PAIRS = 4093
-/** Smaller numbers are faster to convert than to look up. */
+/** The limit below which numbers are not cached, because they are faster to convert than to look up. */
 const SMALL = BigInt(Number.MAX_SAFE_INTEGER)
 const SMALL_DIGITS = 15
 const PLACES = BigInt(PAIRS)
-/** Copying them is much faster than `Array.from`. */
+/** A template for the arrays of the memo. Copying it is much faster than `Array.from`. */
 const ZEROS: readonly bigint[] = Array.from<bigint>({ length: PAIRS }).fill(0n)
 const ZERO_TEXTS: readonly ByteText[] = Array.from<ByteText>({ length: PAIRS }).fill('0')
 
@@ -21,7 +21,7 @@ const ZERO_TEXTS: readonly ByteText[] = Array.from<ByteText>({ length: PAIRS }).
 export class DecimalMemo {
   readonly #values: bigint[] = ZEROS.slice()
   readonly #texts: ByteText[] = ZERO_TEXTS.slice()
-  /** The place of the last number. A write follows a read of the same slot. */
+  /** The place of the last number in the memo. A write follows a read of the same slot. */
   #last = 0
   #young = new Map<ByteText, bigint>()
   #old: ReadonlyMap<ByteText, bigint> = new Map()

@@ -14,19 +14,19 @@ export interface EthereumCrypto {
   readonly bn254Add: (input: Uint8Array) => Uint8Array | undefined
   readonly bn254Mul: (input: Uint8Array) => Uint8Array | undefined
   readonly bn254Pairing: (input: Uint8Array) => Uint8Array | undefined
-  /** EIP-152, 213 bytes. */
+  /** The compression function F of BLAKE2 (EIP-152), for an input of 213 bytes. */
   readonly blake2F: (input: Uint8Array) => Uint8Array | undefined
-  /** For groups with the extension `ethereum`, such as `osakaCurves` of `@bcos-ts/crypto/node`. */
+  /** The curves for groups with the extension `ethereum`, such as `osakaCurves` of `@bcos-ts/crypto/node`. */
   readonly osaka?: OsakaCrypto | undefined
 }
 
 /** The curves of Osaka. Inputs have the length and encoding of their contracts, and `undefined` means an invalid one. */
 export interface OsakaCrypto {
-  /** EIP-4844, without the versioned hash: z, y, commitment and proof. */
+  /** Verifies a KZG proof (EIP-4844). The input is z, y, commitment and proof, without the versioned hash. */
   readonly verifyKzg: (input: Uint8Array) => boolean
-  /** EIP-7951. */
+  /** Verifies a signature on the curve P-256 (EIP-7951). */
   readonly verifyP256: (input: Uint8Array) => boolean
-  /** EIP-2537. */
+  /** Adds two points of G1 on BLS12-381. EIP-2537 defines this function and the other `bls…` functions. */
   readonly blsAddG1: (input: Uint8Array) => Uint8Array | undefined
   readonly blsAddG2: (input: Uint8Array) => Uint8Array | undefined
   readonly blsSumG1: (input: Uint8Array) => Uint8Array | undefined
@@ -38,7 +38,7 @@ export interface OsakaCrypto {
 
 export interface EthereumContract {
   readonly gas: (input: Uint8Array) => bigint
-  /** Its real cost, in gas of ordinary instructions. */
+  /** The real cost of a call of this contract, in gas of ordinary instructions. */
   readonly work: (input: Uint8Array) => number
   readonly run: (input: Uint8Array) => Uint8Array | undefined
 }
@@ -58,7 +58,7 @@ export const wordAt = (input: Uint8Array, index: number): bigint =>
 export const leftPadded = (bytes: Uint8Array): Uint8Array =>
   concatBytes(new Uint8Array(WORD_BYTES - bytes.length), bytes)
 
-/** Gas, and work as a multiple of it. The gas of these contracts assumes native code. */
+/** The price of a precompiled contract: its gas, and its work as a multiple of that gas, which assumes native code. */
 export function priced(
   gas: EthereumContract['gas'],
   factor: number,
@@ -69,7 +69,7 @@ export function priced(
 /** Half the order of secp256k1. Ethereum's own contract also accepts larger values of s. */
 export const LARGEST_S = 0x7fffffffffffffffffffffffffffffff5d576e7357a4501ddfe92f46681b20a0n
 
-/** An invalid signature gives an empty result and not a failure. `hash` converts the key to an address. */
+/** The contract `ecrecover`. An invalid signature gives an empty result and not a failure. `hash` converts the key to an address. */
 export function recover(
   crypto: EthereumCrypto,
   hash: (message: Uint8Array) => Uint8Array = crypto.keccak256,

@@ -19,7 +19,7 @@ import { osakaContracts } from './osaka-contracts.ts'
 const PAIR_BYTES = 192
 const BLAKE2_BYTES = 213
 
-/** The number of rounds, in the first four bytes. Shorter input costs nothing and then fails. */
+/** The gas of BLAKE2 F: the number of rounds, in the first four bytes. Shorter input costs nothing and then fails. */
 const blake2Gas = (input: Uint8Array): bigint =>
   input.length < 4 ? 0n : bytesToBigInt(input.subarray(0, 4))
 
@@ -52,8 +52,8 @@ function contracts(crypto: EthereumCrypto): readonly EthereumContract[] {
 }
 
 /**
- * ecrecover, sha256, ripemd160, identity, modexp, alt_bn128 add, mul and pairing, blake2 F. With `crypto.osaka`, groups with
- * the extension `ethereum` get those of Osaka.
+ * Ethereum's precompiled contracts: ecrecover, sha256, ripemd160, identity, modexp, alt_bn128 add, mul and pairing, blake2 F. With
+ * `crypto.osaka`, groups with the extension `ethereum` get those of Osaka.
  */
 export function ethereumContracts(crypto: EthereumCrypto): EthereumContracts {
   const all = contracts(crypto)

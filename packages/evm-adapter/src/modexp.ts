@@ -26,7 +26,7 @@ function multiplicationComplexity(x: bigint): bigint {
 
 const bitLength = (value: bigint): bigint => (value === 0n ? 0n : BigInt(value.toString(2).length))
 
-/** About the bits of the exponent. Each byte beyond the first 32 counts `perByte`. */
+/** The number of iterations in the price of modexp: about the bits of the exponent. Each byte beyond the first 32 counts `perByte`. */
 function iterations(input: Uint8Array, perByte: bigint): bigint {
   const { baseLength, exponentLength } = modexpLengths(input)
   const headLength = exponentLength < 32n ? exponentLength : 32n
@@ -41,19 +41,19 @@ function iterations(input: Uint8Array, perByte: bigint): bigint {
 
 const larger = (a: bigint, b: bigint): bigint => (a > b ? a : b)
 
-/** EIP-198. */
+/** The gas of modexp by EIP-198. */
 export function modexpGas(input: Uint8Array): bigint {
   const { baseLength, modulusLength } = modexpLengths(input)
   const complexity = multiplicationComplexity(larger(baseLength, modulusLength))
   return (complexity * iterations(input, 8n)) / 20n
 }
 
-/** EIP-7823. */
+/** The longest base, exponent or modulus under the rules of Osaka (EIP-7823). */
 const OSAKA_BYTES_MAX = 1024n
-/** More than any frame has. */
+/** More gas than any frame has. */
 const ALL_GAS = 2n ** 64n
 
-/** EIP-7883. */
+/** The gas of modexp under the rules of Osaka (EIP-7883). */
 export function osakaModexpGas(input: Uint8Array): bigint {
   const { baseLength, exponentLength, modulusLength } = modexpLengths(input)
   const length = larger(baseLength, modulusLength)
@@ -75,7 +75,7 @@ function power(base: bigint, exponent: bigint, modulus: bigint): bigint {
   return result
 }
 
-/** The gas price has limited the lengths by now. */
+/** Computes a modular power. The gas, which is charged before, has limited the lengths. */
 export function modexp(input: Uint8Array): Uint8Array {
   const lengths = modexpLengths(input)
   const modulusLength = Number(lengths.modulusLength)
@@ -88,7 +88,7 @@ export function modexp(input: Uint8Array): Uint8Array {
   return bigIntToBytes(modulus === 0n ? 0n : power(base, exponent, modulus), modulusLength)
 }
 
-/** The gas of small numbers covers neither the steps of a long exponent nor reading it. */
+/** The work of modexp. The gas of small numbers covers neither the steps of a long exponent nor reading it. */
 export function modexpWork(input: Uint8Array): number {
   const { baseLength, exponentLength, modulusLength } = modexpLengths(input)
   if (baseLength === 0n && modulusLength === 0n) return 0

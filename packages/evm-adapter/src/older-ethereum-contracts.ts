@@ -12,7 +12,7 @@ import {
   slice,
 } from './ethereum-contract.ts'
 
-/** ecrecover, sha256, ripemd160, identity. */
+/** The number of Ethereum's first precompiled contracts: ecrecover, sha256, ripemd160 and identity. */
 const FIRST_CONTRACTS = 4
 
 interface Chain {
@@ -21,7 +21,7 @@ interface Chain {
   readonly rules: VersionRules
 }
 
-/** `all` are the current contracts, starting with address 1. */
+/** Ethereum's precompiled contracts as a chain of this format has them. `all` are the current contracts, starting with address 1. */
 export function olderContracts(
   all: readonly EthereumContract[],
   chain: Chain,
@@ -37,7 +37,7 @@ export function olderContracts(
     .map(({ run, work }, index) => ({ gas: () => 0n, work, run: own[index] ?? run }))
 }
 
-/** Differences of `ecrecover` and `sha256`. */
+/** What replaces `ecrecover` and `sha256` on an older chain with national cryptography. */
 function ownCryptography({ crypto, suite, rules }: Chain): readonly EthereumContract['run'][] {
   if (suite.name === 'standard' || rules.ethereumCrypto === 'ethereum') return []
   if (rules.ethereumCrypto === 'address of the chain') return [recover(crypto, suite.hash)]
@@ -45,8 +45,8 @@ function ownCryptography({ crypto, suite, rules }: Chain): readonly EthereumCont
 }
 
 /**
- * Message, public key (64 bytes), r and s, concatenated. A well-formed but invalid signature gives the address of an
- * all-zero key.
+ * `ecrecover` for SM2. The input is message, public key (64 bytes), r and s, concatenated. A well-formed but invalid signature gives the
+ * address of an all-zero key.
  */
 function recoverSm2(input: Uint8Array, suite: CryptoSuite): Uint8Array {
   const signature = concatBytes(slice(input, 96, 64), slice(input, 32, 64))

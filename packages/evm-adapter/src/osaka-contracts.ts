@@ -22,7 +22,7 @@ const BLOB_ELEMENTS = 4096n
 const KZG_VERSION = 1
 const BLS_PAIR_BYTES = 384
 
-/** The price of each term in a sum of 1, 2, ... multiples, in thousandths (EIP-2537). Longer sums have the last one. */
+/** The price of each term in a sum of 1, 2, ... multiples of points in G1, in thousandths (EIP-2537). Longer sums have the last one. */
 const G1_DISCOUNTS = [
   1000, 949, 848, 797, 764, 750, 738, 728, 719, 712, 705, 698, 692, 687, 682, 677, 673, 669, 665,
   661, 658, 654, 651, 648, 645, 642, 640, 637, 635, 632, 630, 627, 625, 623, 621, 619, 617, 615,
@@ -46,7 +46,7 @@ type Run = EthereumContract['run']
 
 const word = (value: bigint): Uint8Array => bigIntToBytes(value, WORD_BYTES)
 
-/** Fails for input of another length. */
+/** A contract with a fixed price and a fixed length of input. It fails for input of another length. */
 function fixed(bytes: number, gas: bigint, factor: number, run: Run): EthereumContract {
   return {
     ...priced(() => gas, factor),
@@ -54,7 +54,7 @@ function fixed(bytes: number, gas: bigint, factor: number, run: Run): EthereumCo
   }
 }
 
-/** Takes one or more items of this length. */
+/** A contract whose input is one or more items of this length, and whose price depends on their number. */
 function listed(
   bytes: number,
   gas: (count: number) => number,
@@ -67,7 +67,7 @@ function listed(
   }
 }
 
-/** Our sums get no cheaper with their length, so their work has no discount. */
+/** A contract that sums multiples of points. Our sums get no cheaper with their length, so their work has no discount. */
 function sum(
   bytes: number,
   { price, discounts }: { readonly price: number; readonly discounts: readonly number[] },
@@ -82,7 +82,7 @@ function sum(
   }
 }
 
-/** A signature with a high s has the signer of its mirror image. */
+/** An `ecrecover` that also accepts a high s: such a signature has the signer of its mirror image. */
 function recoverAny(crypto: EthereumCrypto): Run {
   const recoverLow = recover(crypto)
   return (input) => {
@@ -95,7 +95,7 @@ function recoverAny(crypto: EthereumCrypto): Run {
   }
 }
 
-/** EIP-4844. */
+/** The contract for the KZG point evaluation of EIP-4844. */
 function evaluatePoint({ sha256 }: EthereumCrypto, { verifyKzg }: OsakaCrypto): Run {
   return (input) => {
     const versionedHash = sha256(input.subarray(96, 144)).with(0, KZG_VERSION)
@@ -106,7 +106,7 @@ function evaluatePoint({ sha256 }: EthereumCrypto, { verifyKzg }: OsakaCrypto): 
   }
 }
 
-/** `older` are the contracts of 2.x, starting with address 1. */
+/** The precompiled contracts of Osaka, by address. `older` are the contracts of 2.x, starting with address 1. */
 export function osakaContracts(
   older: readonly EthereumContract[],
   crypto: EthereumCrypto,

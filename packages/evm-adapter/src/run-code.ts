@@ -19,7 +19,7 @@ const PRECOMPILED = /^0{39}[1-9]$/
 export interface RunCodeOptions extends InterpreterInit {
   /** Call data, as bytes or hexadecimal text. @default none */
   readonly data?: Uint8Array | string
-  /** A whole number from 0 to 2^53 - 1. @default 300_000_000 */
+  /** The gas limit, a whole number from 0 to 2^53 - 1. @default 300_000_000 */
   readonly gas?: number
   /** CALLER and ORIGIN, with or without `0x`. @default the zero address */
   readonly sender?: Address
@@ -123,7 +123,7 @@ function runAlone({ bytes, message, before, context }: Run, options: Interpreter
   return { ...turn.result, storage, logs, calls, advice }
 }
 
-/** Programs in JavaScript can pass any type. */
+/** Throws for options of a wrong type, which programs in JavaScript can pass. */
 function assertOptions({
   hash,
   gas = GAS,

@@ -29,7 +29,7 @@ export class SizedCache<TKey, TValue> {
     return held.value
   }
 
-  /** `bytes`: current memory size. Values larger than the cache are not stored. */
+  /** Stores a value, whose current memory size is `bytes`. Values larger than the cache are not stored. */
   set(key: TKey, value: TValue, bytes: number): void {
     const held = this.#held.get(key)
     if (held?.value === value && bytes <= this.#bytesMax) {

@@ -42,7 +42,7 @@ function bitsOfHighMask(word: Word): number | undefined {
   return exponentOf(BigInt.asUintN(WORD_BITS, -BigInt(word)))
 }
 
-/** Conditions under which both are numbers. */
+/** The JavaScript condition under which all these values are numbers. */
 function numeric(writer: Writer, ...values: readonly Value[]): string {
   const doubtful = values.filter((value) => !isNumber(value))
   return doubtful.map((value) => `typeof ${writer.use(value)} === "number"`).join(' && ')

@@ -40,7 +40,10 @@ function allowsNewCode(): boolean {
   }
 }
 
-/** The text contains only names from the table of opcodes and numbers. A contract cannot influence anything else. */
+/**
+ * Turns generated JavaScript into a function. The text contains only names from the table of opcodes and numbers. A contract cannot
+ * influence anything else.
+ */
 function build(text: string, runtime: Runtime): (frame: Frame) => void {
   // oxlint-disable-next-line typescript/no-implied-eval, no-new-func -- this is what a compiler does
   const make: unknown = new Function('R', `"use strict"\n${text}`)

@@ -37,7 +37,7 @@ export class KnownMemory {
     this.#words.set(at, value)
   }
 
-  /** An unknown value was written to this address. */
+  /** Forgets a range of memory to which an unknown value was written. */
   forget(at: number, size: number): void {
     this.#sources.clear()
     for (const place of this.#words.keys()) {
@@ -45,7 +45,7 @@ export class KnownMemory {
     }
   }
 
-  /** A value was written to an unknown address. */
+  /** Forgets all memory, after a write to an unknown address. */
   forgetAll(): void {
     this.#sources.clear()
     this.#words.clear()

@@ -30,17 +30,17 @@ import { place, VirtualStack } from './virtual-stack.ts'
 import { Writer } from './writer.ts'
 
 const STACK_MAX = 1024
-/** V8 does not optimise larger functions. */
+/** The number of generated characters after which a trace ends. V8 does not optimise larger functions. */
 const LENGTH_MAX = 24_000
 const INSTRUCTIONS_MAX = 1500
 const CHARACTERS_OF_INSTRUCTION = 10
 /** Maximum number of visits to the same segment, for small functions that are called from several places. */
 const VISITS_MAX = 3
-/** No memory of a frame is larger. */
+/** An upper bound for the size of a frame's memory. */
 const MEMORY_MAX = 2 ** 33
 const WORD = 32
 
-/** Messages up to this many bytes are compared word by word. */
+/** Hashed messages of up to this many bytes are compared word by word, to reuse an earlier hash. */
 const HASHED_MAX = 128
 const ADDRESS_BITS = 160
 const STOP_IF_ENDED = 'if (F.status !== undefined) return'
@@ -108,7 +108,7 @@ export class Trace {
     return this.#instructionsOf(segment)
   }
 
-  /** The trace has returned to its start: a loop. */
+  /** Closes a loop, when the trace has returned to its start. */
   #repeat(): undefined {
     this.#loops = true
     const { change } = this.#stack
@@ -120,7 +120,7 @@ export class Trace {
     return ENDED
   }
 
-  /** The checks of a basic block, without those that earlier checks imply. */
+  /** Generates the checks of a basic block, without those that earlier checks imply. */
   #enter({ gas, stackNeeded, stackGrowth }: BasicBlock): void {
     if (gas > 0) this.#writer.write(`if ((F.gas -= ${gas}) < 0) return F.stop("outOfGas")`)
     const { change } = this.#stack
@@ -155,7 +155,7 @@ export class Trace {
     return this.#after(segment)
   }
 
-  /** An instruction within the segment. */
+  /** Compiles one instruction within a segment. */
   #plain(opcode: Opcode, instruction: Instruction): void {
     switch (opcode.kind) {
       case 'push':
@@ -188,7 +188,7 @@ export class Trace {
     return Array.from({ length: pops }, () => this.#stack.pop())
   }
 
-  /** Read once, because the value is constant. */
+  /** The value of an instruction that reads a constant of the frame. It is read only once in a trace. */
   #read(name: string, operands: readonly Value[]): Value {
     const [at] = operands
     const express = (): string =>
@@ -261,7 +261,7 @@ export class Trace {
     }
   }
 
-  /** Most large constants are selectors and short strings, which end with zeros. */
+  /** Generates the store of a large constant. Most are selectors and short strings, which end with zeros. */
   #storeConstant(at: string, constant: bigint): void {
     this.#writer.write(`M.storeWord(${at}, 0)`)
     for (let offset = 0; offset < WORD; offset += 4) {
@@ -270,7 +270,10 @@ export class Trace {
     }
   }
 
-  /** Solidity hashes the key of a mapping once to read and again to write. */
+  /**
+   * The hash of a range of memory, reusing an earlier hash of the same words. Solidity hashes the key of a mapping once to read and again
+   * to write.
+   */
   #hash(offset: Value, size: Value): Value {
     const [at, length] = [offset.constant, size.constant]
     const isPlace = typeof at === 'number' && typeof length === 'number' && length <= HASHED_MAX
@@ -304,7 +307,7 @@ export class Trace {
       `if ((${doubt}${at} + ${WORD} > M.size) && !F.expand(${at}, ${WORD})) return`,
     )
     if (offset.shape === 'word' && offset.constant === undefined) {
-      // Otherwise the frame has ended.
+      // From here on the offset is a small number, because a larger one has ended the frame.
       offset.shape = 'number'
       offset.max = MEMORY_MAX
     }
@@ -379,7 +382,7 @@ export class Trace {
     return ENDED
   }
 
-  /** A call takes its operands from the stack and suspends the frame. */
+  /** Compiles a call, which takes its operands from the stack and suspends the frame. */
   #call(segment: Segment, { opcode, paidAhead }: Instruction): undefined {
     this.#stack.flush()
     this.#writer.write(`F.depth = ${place(this.#stack.change)}`)
@@ -389,7 +392,7 @@ export class Trace {
     return ENDED
   }
 
-  /** The stack of an ended frame is not used any more, so only the operands are stored. */
+  /** Compiles an instruction that ends the frame. Its stack is not used any more, so only the operands are stored. */
   #end(opcode: Opcode): undefined {
     const words = this.#operands(opcode).map((one) => this.#writer.word(one))
     for (const [index, word] of words.entries()) {

@@ -17,7 +17,7 @@ export interface Value {
   readonly constant: Word | undefined
   /** For a value from the initial stack: its position from the top. */
   readonly slot: number | undefined
-  /** For call data: its offset. */
+  /** For a value that was read from the call data: its offset there. */
   readonly callDataFrom: number | undefined
   /** The expression. Generates the values that it needs first. */
   readonly express: () => string

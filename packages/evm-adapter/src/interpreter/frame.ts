@@ -16,7 +16,7 @@ import { interpretSteps } from './steps.ts'
 import type { Word } from './words.ts'
 import type { Workspace } from './workspace.ts'
 
-/** Larger offsets and sizes are out of gas in any case (protocol/execution §5). */
+/** The largest offset or size in memory. Larger ones are out of gas in any case (protocol/execution §5). */
 const BUFFER_MAX = 0xffff_ffff
 
 /** Gas between two reports of work. */
@@ -38,13 +38,13 @@ export class RunningFrame implements Frame, VmFrame {
   readonly host: VmHost
   readonly environment: Environment
   readonly memory: Memory
-  /** Values below {@link depth} are on the stack. Values above are unused. */
+  /** The slots of the stack. Values below {@link depth} are on the stack, and those above are unused. */
   readonly stack: Word[]
   depth = 0
   gas: number
-  /** Gas beyond the range of a number. Hardly any chain allows that much. */
+  /** The part of the frame's gas that is beyond the range of a number. Hardly any chain allows that much. */
   spareGas: bigint
-  /** Gas at which the host is asked whether to continue. Below zero: never. */
+  /** The remaining gas at which the host is asked whether to continue. Below zero: never. */
   pauseAt: number
   /** Part of the charged gas that belongs to later instructions of this basic block. */
   paidAhead = 0
@@ -52,9 +52,9 @@ export class RunningFrame implements Frame, VmFrame {
   segment = 0
   returnData: Uint8Array = EMPTY_BYTES
   output: Uint8Array = EMPTY_BYTES
-  /** `undefined` while the frame runs. */
+  /** How the frame has ended, or `undefined` while it runs. */
   status: VmStatus | undefined = undefined
-  /** A contract creation has no call data: its message contains the code. */
+  /** The call data. A contract creation has none: its message contains the code. */
   readonly callData: Uint8Array
   readonly #workspace: Workspace
   readonly #deadline: Deadline | undefined
@@ -136,7 +136,7 @@ export class RunningFrame implements Frame, VmFrame {
     this.status = status
   }
 
-  /** The stack depth was checked for the complete basic block, so a value exists. */
+  /** Takes the top value from the stack. The depth was checked for the complete basic block, so a value exists. */
   pop(): Word {
     return this.stack[--this.depth]!
   }
@@ -145,13 +145,13 @@ export class RunningFrame implements Frame, VmFrame {
     this.stack[this.depth++] = value
   }
 
-  /** Returns `false` and ends the frame when there is not enough gas. */
+  /** Charges gas. Returns `false` and ends the frame when there is not enough. */
   charge(gas: number): boolean {
     this.gas -= gas
     return this.gas >= 0 || this.#outOfGas()
   }
 
-  /** The same for a write to storage. */
+  /** Charges the gas of a write to storage, and ends the frame when there is not enough. */
   chargeWrite(gas: number): void {
     if (this.charge(gas)) this.#reportedAt -= gas - WRITE_WORK
   }
@@ -182,7 +182,7 @@ export class RunningFrame implements Frame, VmFrame {
     if (offset + size <= memory.size) return true
     const words = wordsOf(offset + size)
     const price = memoryGas(words) - memoryGas(memory.words)
-    // Memory that is refused is no work, so its gas stays.
+    // Memory that is refused is no work, so its price is not taken from the gas.
     if (price > this.gas) return this.#outOfGas()
     this.gas -= price
     memory.grow(words)

@@ -14,7 +14,7 @@ export interface GasSchedule {
   readonly sload: number
   /** Price to change a slot from zero. */
   readonly sstoreSet: number
-  /** Price of any other change. */
+  /** Price of an SSTORE that does not change a slot from zero. */
   readonly sstoreReset: number
   readonly sstoreUnchanged: number
   /** SSTORE fails immediately with this much gas or less (EIP-2200). */
@@ -24,7 +24,7 @@ export interface GasSchedule {
   readonly callStipend: number
   /** Price to send a value to an account that does not exist. */
   readonly callNewAccount: number
-  /** The same for SELFDESTRUCT. */
+  /** Price of a SELFDESTRUCT that sends a value to an account that does not exist. */
   readonly destroyNewAccount: number
 }
 
@@ -47,7 +47,7 @@ const STANDARD_GAS: GasSchedule = {
 const CONSTANTINOPLE = {
   balance: 400,
   extcodehash: 400,
-  // Same price as any other write, regardless of the remaining gas.
+  // No minimum of gas: SSTORE has its usual price, regardless of the remaining gas.
   sstoreSentry: -1,
 } as const
 

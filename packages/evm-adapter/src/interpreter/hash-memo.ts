@@ -4,11 +4,14 @@ import { type Word, wordOfBytes } from './words.ts'
 type Hash = (message: Uint8Array) => Uint8Array
 
 const ENTRIES = 4096
-/** Keys of mappings have at most two words, or a short string and a word. Contracts hash no other messages repeatedly. */
+/**
+ * The longest message whose hash is cached. Keys of mappings have at most two words, or a short string and a word. Contracts hash no other
+ * messages repeatedly.
+ */
 const MESSAGE_BYTES_MAX = 64
 const LIMBS = MESSAGE_BYTES_MAX / 4
 const FACTOR = 0x9e3779b1
-/** Copying it is much faster than `Array.from`. */
+/** A template for the array of cached hashes. Copying it is much faster than `Array.from`. */
 const NO_ANSWERS: readonly Word[] = Array.from({ length: ENTRIES }, (): Word => 0)
 
 /** The hash function of contracts with a cache for short messages, one entry per place. */
@@ -65,7 +68,7 @@ export class HashMemo {
   }
 }
 
-/** The last limb of a message may overlap the one before it, so that it ends with the message. */
+/** Four bytes (a limb) of a message in memory. The last limb may overlap the one before it, so that it ends with the message. */
 function limbOf(memory: Memory, at: number, offset: number, length: number): number {
   return memory.limb(at + Math.min(offset, length - 4))
 }

@@ -65,7 +65,7 @@ class Interpreter implements VirtualMachine {
     this.#isOsaka = isOsaka
     this.#programs = new SizedCache(isStepping ? STEPPED_BYTES_MAX : PROGRAM_BYTES_MAX)
     const opcodes = isOsaka ? osakaOpcodes() : opcodeTable(schedule, rules.evm)
-    // Under the rules of 2.x the ends of blocks decide which failure comes first, so they stay.
+    // Under the rules of 2.x the ends of basic blocks decide which failure comes first, so stepping does not move them.
     this.#rules = {
       opcodes: isOsaka && isStepping ? opcodes.map(lastOfBlock) : opcodes,
       budgetPerByte: CHARACTERS_OF_BYTE,
@@ -84,7 +84,7 @@ class Interpreter implements VirtualMachine {
     }
   }
 
-  /** Prepared code contains prices, so each set of rules has its own interpreter. */
+  /** The interpreter with the rules of Osaka. Prepared code contains prices, so each set of rules has its own interpreter. */
   ofEthereum(): EthereumMachine {
     return (this.#osaka ??= new Interpreter({ ...this.#init, schedule: OSAKA_GAS }, true))
   }

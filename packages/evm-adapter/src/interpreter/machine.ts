@@ -18,11 +18,11 @@ export interface Frame {
   readonly host: VmHost
   readonly environment: Environment
   readonly memory: Memory
-  /** Values below {@link depth} are on the stack. Values above are unused. */
+  /** The slots of the stack. Values below {@link depth} are on the stack, and those above are unused. */
   readonly stack: Word[]
   depth: number
   gas: number
-  /** Gas beyond the range of a number. Hardly any chain allows that much. */
+  /** The part of the frame's gas that is beyond the range of a number. Hardly any chain allows that much. */
   spareGas: bigint
   /** Part of the charged gas that belongs to later instructions of this basic block. */
   paidAhead: number
@@ -30,19 +30,19 @@ export interface Frame {
   segment: number
   returnData: Uint8Array
   output: Uint8Array
-  /** `undefined` while the frame runs. */
+  /** How the frame has ended, or `undefined` while it runs. */
   status: VmStatus | undefined
-  /** A contract creation has no call data: its message contains the code. */
+  /** The call data. A contract creation has none: its message contains the code. */
   readonly callData: Uint8Array
   /** Suspends the frame. `onReturn` resumes it. */
   call(message: VmMessage, onReturn: (result: NestedResult) => void): void
   stop(status: VmStatus): void
-  /** The stack depth was checked for the complete basic block, so a value exists. */
+  /** Takes the top value from the stack. The depth was checked for the complete basic block, so a value exists. */
   pop(): Word
   push(value: Word): void
-  /** Returns `false` and ends the frame when there is not enough gas. */
+  /** Charges gas. Returns `false` and ends the frame when there is not enough. */
   charge(gas: number): boolean
-  /** The same for a write to storage. */
+  /** Charges the gas of a write to storage, and ends the frame when there is not enough. */
   chargeWrite(gas: number): void
   /** Charges the gas that a call has used, for amounts beyond the range of a number. */
   chargeWide(paid: bigint, returned: bigint): void
@@ -56,7 +56,7 @@ export interface Frame {
 export interface Program {
   readonly code: Uint8Array
   readonly segments: readonly Segment[]
-  /** Memory in use. Grows as more of the code runs. */
+  /** The memory that this program uses. It grows as more of the code runs. */
   readonly bytes: number
   /** Remaining JavaScript characters that may be generated. */
   readonly compileBudget: number
@@ -70,7 +70,10 @@ export interface Program {
 
 export interface Instruction {
   readonly opcode: Opcode
-  /** The result of `formOf`. It is kept here like `pops`, because opcodes have many shapes, which makes reading them slow. */
+  /**
+   * The number of the interpreter's case, from `formOf`. It is kept here like `pops`, because opcodes have many shapes, which makes reading
+   * them slow.
+   */
   readonly form: number
   readonly pops: number
   /** Push data, or the program counter for PC. */
@@ -89,18 +92,18 @@ export interface BasicBlock {
 /** A basic block, or its part between calls: instructions that run without leaving the frame. */
 export interface Segment {
   readonly index: number
-  /** `undefined` after a call: the block was charged and checked at its start. */
+  /** The checks at the start of the basic block. `undefined` after a call, because the block was charged and checked at its start. */
   readonly block: BasicBlock | undefined
   readonly instructions: Instruction[]
   /** Code position of the first instruction. */
   readonly start: number
   /** Code position after the last instruction. */
   end: number
-  /** Index of the segment there; -1 until it is first entered. */
+  /** Index of the segment that begins at `end`; -1 until it is first entered. */
   next: number
-  /** How often it was interpreted. */
+  /** How often this segment was interpreted. */
   runs: number
-  /** The same since a trace last included it. That trace may have taken over all its runs. */
+  /** How often this segment was interpreted since a trace last included it. That trace may have taken over all its runs. */
   heat: number
   /** Compiled code that replaces the instructions up to the end of its trace. */
   compiled: ((frame: Frame) => void) | undefined
@@ -127,7 +130,7 @@ export interface Environment {
 export type Compute = (...words: Word[]) => Word
 export type Test = (...words: Word[]) => boolean
 export type Read = (frame: Frame, ...words: Word[]) => Word
-/** The same with the frame, which it may change or end. */
+/** Like {@link Compute}, but it also gets the frame, which it may change or end. */
 export type Effect = (frame: Frame, ...words: Word[]) => Word | void
 
 export interface OpcodeBase {
@@ -137,14 +140,11 @@ export interface OpcodeBase {
   readonly gas: number
   readonly pops: number
   readonly pushes: number
-  /**
-   * `true`: gas and stack of the following instructions are checked only after it. `false` for JUMPDEST: blocks need not
-   * end before it.
-   */
+  /** `true`: gas and stack of the following instructions are checked only after this one. `false` for JUMPDEST: blocks need not end before it. */
   readonly endsBlock?: boolean
 }
 
-/** Depends only on its operands. */
+/** An instruction whose result depends only on its operands. */
 export interface PureOpcode extends OpcodeBase {
   readonly kind: 'pure'
   readonly compute: Compute
@@ -156,19 +156,19 @@ export interface TestOpcode extends OpcodeBase {
   readonly test: Test
 }
 
-/** Reads a constant of the frame: part of the message, the block or the code. */
+/** An instruction that reads a constant of the frame: part of the message, the block or the code. */
 export interface ReadOpcode extends OpcodeBase {
   readonly kind: 'read'
   readonly read: Read
 }
 
-/** Reads or changes frame or state, and may end the frame. */
+/** An instruction that reads or changes frame or state, and may end the frame. */
 export interface EffectOpcode extends OpcodeBase {
   readonly kind: 'effect'
   readonly effect: Effect
-  /** Whether it may end the frame. */
+  /** Whether the instruction may end the frame. */
   readonly isFallible: boolean
-  /** Whether it reads the remaining gas. */
+  /** Whether the instruction reads the remaining gas. */
   readonly seesGas: boolean
 }
 
@@ -183,13 +183,13 @@ export interface JumpOpcode extends OpcodeBase {
   readonly kind: 'jump' | 'jumpi'
 }
 
-/** Ends the frame. Takes its operands from the stack itself. */
+/** An instruction that ends the frame. It takes its operands from the stack itself. */
 export interface EndOpcode extends OpcodeBase {
   readonly kind: 'end'
   readonly run: (frame: Frame) => void
 }
 
-/** Starts another frame. Takes its operands from the stack itself. */
+/** An instruction that starts another frame. It takes its operands from the stack itself. */
 export interface CallOpcode extends OpcodeBase {
   readonly kind: 'call'
   readonly run: (frame: Frame) => void

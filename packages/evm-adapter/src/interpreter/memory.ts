@@ -3,9 +3,9 @@ import { loadWord, storeWord, type Word } from './words.ts'
 
 const WORD = 32
 const INITIAL_BYTES = 1024
-/** Larger memories are not reused for other frames. */
+/** The largest memory that is reused for another frame. */
 const REUSED_BYTES_MAX = 64 * 1024
-/** Up to this length, a loop copies bytes faster than a view of them is made. */
+/** The longest range that a loop copies. Up to this length, that is faster than making a view of the bytes. */
 const LOOP_BYTES_MAX = 36
 
 /** Byte memory of one frame. Grows in words and is initially zero. */
@@ -72,7 +72,10 @@ export class Memory {
     return length === 0 ? EMPTY_BYTES : this.#bytes.slice(at, at + length)
   }
 
-  /** A copy for the duration of a call. It may share its buffer, which spares the garbage collector one for each call. */
+  /**
+   * A copy of a range, as the call data of an inner call and for its duration. It may share its buffer, which spares the garbage collector
+   * one for each call.
+   */
   callData(at: number, length: number): Uint8Array {
     if (length === 0) return EMPTY_BYTES
     const data = allocBytes(length)
@@ -81,7 +84,7 @@ export class Memory {
     return data
   }
 
-  /** The ranges may overlap. */
+  /** Copies bytes within the memory. The ranges may overlap. */
   move(to: number, from: number, length: number): void {
     this.#bytes.copyWithin(to, from, from + length)
   }

@@ -120,7 +120,7 @@ const FLOW: Family = {
   0x57: { kind: 'jumpi', name: 'jumpi', gas: 10, pops: 2, pushes: 0 },
   0x58: { kind: 'push', name: 'pc', depth: 0, gas: 2, pops: 0, pushes: 1 },
   0x5a: effect('gas', { ...sure(2, 0), seesGas: true }, environment.gasLeft),
-  // Marks the start of a basic block. The assembler inserts it.
+  // JUMPDEST marks the start of a basic block. The assembler inserts it.
   0x5b: { kind: 'push', name: 'jumpdest', depth: 0, gas: 1, pops: 0, pushes: 0 },
   0xf3: end('finish', 0, 2, flow.finish),
   0xfd: end('revert', 0, 2, flow.revert),
@@ -140,7 +140,7 @@ function priced(schedule: GasSchedule): Family {
     0x31: effect('balance', sure(schedule.balance, 1), environment.balance),
     0x3f: effect('extcodehash', sure(schedule.extcodehash, 1), environment.extcodehash),
     0x54: effect('sload', sure(schedule.sload, 1), storage.sload),
-    // The price depends on the operation.
+    // The price of SSTORE depends on the change, so it has no constant part.
     0x55: effect('sstore', { gas: 0, pops: 2, pushes: 0, seesGas: true }, storage.sstore),
     0xf0: call('create', schedule.create, 3, calls.create('create')),
     0xf5: call('create2', schedule.create, 4, calls.create('create2')),

@@ -44,7 +44,7 @@ const hostOf = (frame: Frame): EthereumHost => frame.host as EthereumHost
 /** The operand at this distance from the top of the stack. */
 const peek = ({ stack, depth }: Frame, index: number): Word => stack[depth - 1 - index]!
 
-/** The price of a warm account is in the constant gas of the instruction (EIP-2929). */
+/** Charges the surcharge for a cold account. The price of a warm one is in the constant gas of the instruction (EIP-2929). */
 function access(frame: Frame, account: Word): boolean {
   return !hostOf(frame).warmAccount(toAddress(account)) || frame.charge(COLD_ACCOUNT - WARM)
 }
@@ -63,7 +63,7 @@ function sload(frame: Frame, slot: Word): Word {
   return !isCold || frame.charge(COLD_SLOT - WARM) ? storage.sload(frame, slot) : 0
 }
 
-/** Net prices: EIP-2200, with the amounts of EIP-2929 and EIP-3529. */
+/** SSTORE with the net prices of EIP-2200, and the amounts of EIP-2929 and EIP-3529. */
 function sstore(frame: Frame, slotWord: Word, valueWord: Word): void {
   const host = hostOf(frame)
   const { recipient, isStatic } = frame.message
@@ -99,7 +99,7 @@ function mcopy(frame: Frame, to: Word, from: Word, size: Word): void {
   frame.memory.move(Number(to), Number(from), Number(size))
 }
 
-/** A call pays for its target, and for the account to which that delegates (EIP-7702). */
+/** Charges a call for the access to its target, and to the account to which that delegates (EIP-7702). */
 function payForTarget(frame: Frame): boolean {
   const host = hostOf(frame)
   const target = toAddress(peek(frame, 1))
@@ -109,7 +109,7 @@ function payForTarget(frame: Frame): boolean {
   return delegate === undefined || frame.charge(host.warmAccount(delegate) ? COLD_ACCOUNT : WARM)
 }
 
-/** EIP-3860. */
+/** Charges for the size of a creation's init code, and ends the frame if it is too large (EIP-3860). */
 function payForInitCode(frame: Frame): boolean {
   const size = peek(frame, 2)
   if (size <= hostOf(frame).block.initCodeBytesMax) {
@@ -137,7 +137,7 @@ function after(
   return lastOfBlock({ ...opcode, gas, run })
 }
 
-/** They depend on the age of the account, so the compiler must not drop or move their reads. */
+/** TIMESTAMP or CHAINID. Their results depend on the age of the account, so the compiler must not drop or move their reads. */
 const ofAge = (name: string, get: 'getTimestamp' | 'getChainId'): Opcode =>
   effect(name, { gas: 2, pops: 0, pushes: 1, isFallible: false }, (frame) =>
     toWord(hostOf(frame)[get](frame.message.recipient)),

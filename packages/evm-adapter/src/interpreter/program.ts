@@ -13,10 +13,10 @@ export const JUMPDEST = 0x5b
 const PUSH1 = 0x60
 const PUSH32 = 0x7f
 const PC = 0x58
-/** Longer segments are split, because the compiler handles only complete ones. */
+/** The most instructions in a segment. Longer ones are split, because the compiler handles only complete segments. */
 const SEGMENT_INSTRUCTIONS_MAX = 256
 /**
- * Where the ends of blocks are not visible, a block runs on over a JUMPDEST until it has `least` gas, and ends at `most`.
+ * The gas range of a basic block where its ends are not visible: it runs on over a JUMPDEST until it has `least` gas, and ends at `most`.
  * Preparing it then takes no longer than its gas allows.
  */
 const BLOCK_GAS = { least: 30, most: 1000 } as const
@@ -28,7 +28,7 @@ const BLOCK_ENDS: ReadonlySet<string> = new Set([
   'revert',
   'selfdestruct',
 ])
-/** Measured memory sizes, rounded up. */
+/** The memory that a program, a segment and an instruction need, as measured and rounded up. */
 const PROGRAM_BYTES = 2000
 const SEGMENT_BYTES = 300
 const INSTRUCTION_BYTES = 96
@@ -47,7 +47,7 @@ export interface ProgramRules {
 export class ParsedProgram implements Program {
   readonly code: Uint8Array
   readonly segments: Segment[] = []
-  /** Memory in use. Grows as more of the code runs. */
+  /** The memory that this program uses. It grows as more of the code runs. */
   bytes: number
   /** Remaining JavaScript characters that may be generated. */
   compileBudget: number
@@ -175,7 +175,7 @@ class BlockAssembler {
     this.#openSegment(place)
   }
 
-  /** The total cost of the block is known now. */
+  /** Ends the basic block. Its total cost is then known, and with it the gas that is paid ahead at each instruction. */
   #close(place: number): void {
     this.#segments.at(-1)!.end = place
     for (const instruction of this.#instructions) {
@@ -191,7 +191,7 @@ class BlockAssembler {
     block.gas += opcode.gas
   }
 
-  /** Instructions after an invalid opcode count for the block but never run. */
+  /** Adds an instruction to the block. Those after an invalid opcode count for the block but never run. */
   #append(opcode: Opcode, value: Word): void {
     if (this.#isDead) return
     this.#isDead = opcode.name === 'invalid'

@@ -7,7 +7,7 @@ import { JUMPDEST, pushSize } from './program.ts'
  */
 import { fromWord } from './words.ts'
 
-/** Where geth's name is not ours in capitals. */
+/** geth's names of the instructions for which that name is not ours in capitals. */
 const NAMES: Readonly<Record<number, string>> = {
   0x20: 'KECCAK256',
   0x43: 'NUMBER',
@@ -15,7 +15,7 @@ const NAMES: Readonly<Record<number, string>> = {
   0xf3: 'RETURN',
 }
 
-/** The same as `interpret`. A JUMPDEST must be the start of its block. A block that cannot start fails at its first step. */
+/** Like `interpret`, but reports each instruction. A JUMPDEST must be the start of its block. A block that cannot start fails at its first step. */
 export function interpretSteps(frame: Frame, segment: Segment): void {
   const { instructions, block } = segment
   const { program } = frame

@@ -21,7 +21,10 @@ const BITS_OF_NUMBER = 53
 const LIMB = 2 ** 32
 const INT31 = 0x7fff_ffff
 
-/** The functions `BigInt`, `Number` and `BigInt.asUintN` leave JavaScript. These tables and this view are several times faster. */
+/**
+ * The small bigints. With the tables and the view below, they are several times faster than the functions `BigInt`, `Number` and
+ * `BigInt.asUintN`, which leave JavaScript.
+ */
 const SMALL = Array.from({ length: 257 }, (_, value) => BigInt(value))
 const LOW_MASKS = SMALL.map((bits) => (1n << bits) - 1n)
 const POWERS_OF_2 = SMALL.map((bits) => Number(1n << bits))
@@ -121,12 +124,12 @@ export function mulmod(a: Word, b: Word, n: Word): Word {
   return n === 0 ? 0 : toWord((fromWord(a) * fromWord(b)) % fromWord(n))
 }
 
-/** Solidity builds masks for strings and packed fields from these. */
+/** The powers of 256, from which Solidity builds masks for strings and packed fields. */
 const POWERS_OF_256 = Array.from({ length: 32 }, (_, i) => toWord(1n << BigInt(8 * i)))
 
 const truncated = (value: bigint): bigint => BigInt.asUintN(256, value)
 
-/** Takes four bits of the exponent at a time, which saves a third of the multiplications. */
+/** A power with a long exponent. Takes four bits of the exponent at a time, which saves a third of the multiplications. */
 export function longPower(
   base: bigint,
   exponent: bigint,
@@ -142,7 +145,7 @@ export function longPower(
   return result
 }
 
-/** Square and multiply, modulo 2^256. */
+/** `base` to the power of `exponent`, modulo 2^256, by square and multiply. */
 export function exp(base: Word, exponent: Word): Word {
   if (base === 2) return shl(exponent, 1)
   if (base === 256) return POWERS_OF_256[Number(exponent)] ?? 0
@@ -288,7 +291,7 @@ function loadBigWord(view: DataView, at: number): bigint {
 
 export function storeWord(view: DataView, at: number, word: Word): void {
   if (typeof word === 'number') {
-    // Eight bytes of zeros each.
+    // Each `setFloat64` of 0 writes eight bytes of zeros.
     view.setFloat64(at, 0)
     view.setFloat64(at + 8, 0)
     view.setFloat64(at + 16, 0)
@@ -313,7 +316,7 @@ export function wordOfBytes(bytes: Uint8Array, from: number): Word {
   return loadWord(TRANSIT_VIEW, 0)
 }
 
-/** 32 bytes. */
+/** The 32 bytes of a word. */
 export function bytesOfWord(word: Word): Uint8Array {
   storeWord(TRANSIT_VIEW, 0, word)
   return TRANSIT.slice()

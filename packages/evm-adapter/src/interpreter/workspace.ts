@@ -5,7 +5,7 @@ const STACK_MAX = 1024
 /** Number of workspaces, for the usual depth of calls. Deeper frames allocate their own. */
 const KEPT_MAX = 64
 
-/** At full length, so that values can be stored in any order. */
+/** The template of a stack. It has the full length, so that values can be stored in any order. */
 const EMPTY_STACK: readonly Word[] = Array.from({ length: STACK_MAX }, (): Word => 0)
 
 /** Stack and memory of a frame. Allocating them costs more than a short call. */

@@ -36,7 +36,7 @@ export interface EventReading {
   readonly layout: string
 }
 
-/** Nothing, the only return value, or the values in the form of a struct. Throws `PROTOCOL_INVALID_ABI`. */
+/** Decodes what a function has returned: nothing, the only return value, or the values in the form of a struct. Throws `PROTOCOL_INVALID_ABI`. */
 export function resultOf({ forms }: KnownFunction, output: Uint8Array): NamedAbiValue | undefined {
   const { item, values } = readOutput(forms, output)
   return namedResult(item.outputs ?? [], values)
@@ -45,10 +45,10 @@ export function resultOf({ forms }: KnownFunction, output: Uint8Array): NamedAbi
 export class AbiIndex {
   readonly constructorItem: AbiItem
   readonly #suite: CryptoSuite
-  /** By name and by signature. */
+  /** The functions, by name and by signature. */
   readonly #functions = new Map<string, KnownFunction[]>()
   readonly #bySelector = new Map<string, KnownFunction>()
-  /** By first topic. ERC-20 and ERC-721 have events with one signature, and so have the versions of a contract. */
+  /** The events, by first topic. ERC-20 and ERC-721 have events with one signature, and so have the versions of a contract. */
   readonly #events = new Map<string, AbiItem[]>()
   readonly #errors = new Map<string, AbiErrorItem>()
 
@@ -68,7 +68,10 @@ export class AbiIndex {
     }
   }
 
-  /** Among functions with one name, the number or the types of the arguments must decide. Throws `PROTOCOL_INVALID_ABI`. */
+  /**
+   * The function with this name or signature. Among functions with one name, the number or the types of the arguments must decide. Throws
+   * `PROTOCOL_INVALID_ABI`.
+   */
   functionNamed(name: string, args: readonly AbiArgument[]): KnownFunction {
     const named = this.#functions.get(name) ?? []
     let fitting = named
@@ -102,13 +105,13 @@ export class AbiIndex {
     })
   }
 
-  /** The only reading of a log. Of several, any could have swapped values. */
+  /** The reading of a log, if it has only one. Of several readings, any could have swapped values. */
   event(log: EvmLog): EventReading | undefined {
     const [only, other] = this.readings(log)
     return other === undefined ? only : undefined
   }
 
-  /** The first of these ABIs that declares the error gives the names of its parameters. */
+  /** Decodes revert data. The first of these ABIs that declares the error gives the names of its parameters. */
   static error(
     output: Uint8Array,
     abis: Iterable<AbiIndex>,

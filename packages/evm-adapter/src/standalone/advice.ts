@@ -15,14 +15,17 @@ import { NATIVE_CODE, newerInstructionIn } from '@bcos-ts/protocol/internal/ethe
 import type { VmMessage, VmStatus } from '@bcos-ts/protocol/ports'
 import type { Hardfork } from './arguments.ts'
 
-/** Addresses from 0x1000 to 0xffff. */
+/** Matches the addresses of native contracts, from 0x1000 to 0xffff. */
 const NATIVE = /^0{36}[^0]/
 const ONLY_IN_OSAKA = /^0{37}(?:00[a-f]|01[01]|100)$/
 const LOW_ADDRESS = '0'.repeat(36)
 const NATIVE_REMEDY =
   'Pass a contract of defineContract in the option "contracts". Native contracts of a BCOS chain, such as its tables, need @bcos-ts/dev-chain'
 
-/** The stack is checked before a run of instructions, so an unknown one can appear as a missing value. */
+/**
+ * Advice for code that has failed with an instruction that 2.x lacks. The stack is checked before a run of instructions, so an unknown one
+ * can appear as a missing value.
+ */
 export function adviceOnCode(status: string, code: Uint8Array): string | undefined {
   const isSuspect = status === 'badInstruction' || status === 'stackUnderflow'
   const name = isSuspect ? newerInstructionIn(code) : undefined
@@ -50,7 +53,7 @@ export class FrameWatcher implements CallTracer {
   advice: string | undefined
   /** How the code of the outermost frame has ended. */
   status: VmStatus | undefined
-  /** If it is set, it gets the messages of all inner frames. */
+  /** A list that collects the messages of all inner frames, if it is set. */
   messages: VmMessage[] | undefined
   /** The block of the call. */
   header: World['header'] = { number: 0, timestamp: 0n, gasLimit: 0n }
@@ -58,9 +61,9 @@ export class FrameWatcher implements CallTracer {
   lenders: Map<LogEntry, Address | undefined> | undefined
   /** The statuses of the failed frames, in their order. */
   failures = ''
-  /** Set by a native contract that fails, until its frame ends. */
+  /** The exception of a native contract that has just failed, until its frame ends. */
   thrownNow: Thrown | undefined
-  /** Present during the first run of an estimate. */
+  /** The tracer of spare gas, present during the first run of an estimate. */
   estimate: SpareGasTracer | undefined
   #origin: Origin | undefined
   /** The address that the running frame has last looked up, if no frame has begun or ended since. */
@@ -100,7 +103,10 @@ export class FrameWatcher implements CallTracer {
     if (codeAddress.startsWith(LOW_ADDRESS)) this.advice ??= this.#adviceOnCallee(codeAddress)
   }
 
-  /** Before some calls, Solidity looks for code at the address. If there is none, it reverts, and no frame begins. */
+  /**
+   * Notes an address whose code the frame has looked up. Solidity does that before some calls. If there is no code, it reverts, and no
+   * frame begins.
+   */
   lookedUp(address: Address): void {
     this.#lookedUp = address
   }

@@ -44,7 +44,7 @@ export function toUnsigned(option: string, given: bigint | number, bits: number)
     : refuse(option, `a whole number from 0 to 2^${bits} - 1`, given)
 }
 
-/** A misspelt name, such as `sender` for `from`, would otherwise run a call with the default. */
+/** Throws for an unknown name among the options. A misspelt one, such as `sender` for `from`, would otherwise run a call with the default. */
 export function assertNames(option: string, given: unknown, names: readonly string[]): void {
   if (typeof given !== 'object' || given === null)
     throw new InvalidArgumentError(option, 'must be an object')

@@ -11,7 +11,7 @@ export interface CallOptions {
   readonly from?: string
   /** `msg.value`. @default 0 */
   readonly value?: bigint | number | undefined
-  /** The limit, with the base gas of a transaction. @default `gas` of the EVM */
+  /** The gas limit, which includes the base gas of a transaction. @default `gas` of the EVM */
   readonly gas?: bigint | number | undefined
   /** `block.number` in this call alone. @default that of `evm.setBlock`, or 0 */
   readonly blockNumber?: bigint | number | undefined
@@ -32,9 +32,9 @@ export const CALL_OPTIONS: readonly string[] = [
 
 /** A call with encoded data. */
 export interface EvmCall extends CallOptions {
-  /** Without it, `data` is the code of a constructor. */
+  /** The address of the called contract. Without it, `data` is the code of a constructor. */
   readonly to?: string
-  /** Bytes or hexadecimal text. @default none */
+  /** The call data, as bytes or hexadecimal text. @default none */
   readonly data?: Uint8Array | string | undefined
 }
 
@@ -79,9 +79,9 @@ export interface EvmTrace {
   /** The address of the code, or the beneficiary of a `selfdestruct`. A failed creation has none. */
   readonly to: `0x${string}` | undefined
   readonly contractName: string | undefined
-  /** Such as `transfer(address,uint256)`. */
+  /** The signature of the called function, such as `transfer(address,uint256)`. */
   readonly signature: string | undefined
-  /** By name. They have their positions if only the ABI of another contract declares the function. */
+  /** The decoded arguments by name. They have their positions if only the ABI of another contract declares the function. */
   readonly args: Readonly<Record<string, NamedAbiValue>> | undefined
   /** The only return value, or the values in the form of a struct. */
   readonly result: NamedAbiValue | undefined
@@ -91,11 +91,11 @@ export interface EvmTrace {
   readonly input: Uint8Array
   readonly output: Uint8Array
   readonly status: EvmStatus
-  /** These three are as in a failed call. */
+  /** The cause of a failure in words. `reason`, `error` and `cause` are as in {@link EvmFailure}. */
   readonly reason?: string
   readonly error?: ContractError | undefined
   readonly cause?: unknown
-  /** Also the logs that a failure has reverted. `position` is the number of `calls` before a log. */
+  /** The logs of this frame, also those that a failure has reverted. `position` is the number of `calls` before a log. */
   readonly logs: readonly (EvmLog & {
     readonly position: number
     readonly event: EvmEvent | undefined
@@ -106,10 +106,10 @@ export interface EvmTrace {
 interface Ended {
   /** Return data or revert data. */
   readonly output: Uint8Array
-  /** As in a receipt: with the base gas, and after refunds. */
+  /** The gas used, as in a receipt: with the base gas, and after refunds. */
   readonly gasUsed: number
   readonly logs: readonly EvmLog[]
-  /** With the option `trace`. */
+  /** The tree of inner calls, if the call had the option `trace`. */
   readonly trace?: EvmTrace
 }
 
@@ -128,11 +128,11 @@ export interface EvmFailure extends Ended {
   readonly createdAddress?: undefined
   /** The cause in words. For code of other rules it also has the remedy. */
   readonly reason: string
-  /** `Error(string)`, `Panic(uint256)`, or a custom error of a known ABI. */
+  /** The decoded revert data: `Error(string)`, `Panic(uint256)`, or a custom error of a known ABI. */
   readonly error: ContractError | undefined
   /** The exception of a contract of `defineContract`, if the call has failed with it. */
   readonly cause?: unknown
 }
 
-/** Tell them apart by `status`. */
+/** The result of a call: a success or a failure. Tell them apart by `status`. */
 export type EvmResult = EvmSuccess | EvmFailure

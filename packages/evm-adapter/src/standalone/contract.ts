@@ -27,7 +27,7 @@ import type { Request, Runner } from './runner.ts'
 
 /** What a function has returned and emitted. */
 export interface SendResult<TValue = unknown, TEvent = EvmEvent> extends EvmSuccess {
-  /** Nothing, the only return value, or the values in the form of a struct. */
+  /** What the function has returned: nothing, the only return value, or the values in the form of a struct. */
   readonly result: TValue
   /** The logs that a known ABI declares, also those of other contracts. Each is read with the ABI of its emitter. */
   readonly events: readonly TEvent[]
@@ -40,7 +40,7 @@ type CallArguments<TAbi extends LooseAbi, TName extends string, TArgs> =
 
 /** A contract in an EVM. With an ABI declared `as const`, the compiler checks names, arguments and results. `TEvent` is what its calls can emit. */
 export class EvmContract<const TAbi extends LooseAbi = Abi, TEvent = EvmEvent> {
-  /** `0x` and 40 lower-case digits. */
+  /** The address of the contract, as `0x` and 40 lower-case digits. */
   readonly address: `0x${string}`
   /** The logs, events and gas of the constructor. Only `evm.deploy` sets it. */
   readonly deployment: SendResult<undefined> | undefined

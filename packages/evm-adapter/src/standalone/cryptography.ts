@@ -63,7 +63,7 @@ function curvesOnDemand(): OsakaCrypto {
   }
 }
 
-/** An import of the entry for Node.js would break every bundle for a browser. */
+/** Loads the curves of Osaka at run time. An import of the entry for Node.js would break every bundle for a browser. */
 function loadCurves(): OsakaCrypto {
   try {
     const { process } = Object(globalThis)

@@ -44,7 +44,7 @@ import {
 import { type Block, decodeState, encodeState } from './saved-state.ts'
 import { FetchedState, isPromise, type Rounds, type StateSource } from './state-source.ts'
 
-/** The settings of an EVM. Replicas of one state need the same. */
+/** The settings of an EVM. Replicas of one state need the same settings. */
 export interface EvmOptions<TNative extends StandaloneContract = StandaloneContract> {
   /** @default 'osaka' */
   readonly hardfork?: Hardfork | undefined
@@ -64,7 +64,7 @@ export interface EvmOptions<TNative extends StandaloneContract = StandaloneContr
 
 /** The options of a call, and the addresses of the libraries that the code needs. */
 export interface DeployOptions extends CallOptions {
-  /** By full name, such as `contracts/Fee.sol:Fee`, or by a name that only one library of the code has. */
+  /** The addresses of libraries by full name, such as `contracts/Fee.sol:Fee`, or by a name that only one library of the code has. */
   readonly libraries?: Readonly<Record<string, string>> | undefined
   /** The name in traces and errors. @default `contractName` of the artifact */
   readonly name?: string | undefined
@@ -82,14 +82,14 @@ type AbiOfNative<TNative extends StandaloneContract, TName> = TNative extends un
     : TNative['abi']
   : never
 
-/** A name that the compiler knows must be that of a contract. Any other is checked at run time. */
+/** The name of a native contract. A name that the compiler knows must be that of a contract. Any other is checked at run time. */
 type NativeName<TNative extends StandaloneContract, TName extends string> = string extends TName
   ? TName
   : TName extends TNative['name']
     ? TName
     : TNative['name']
 
-/** A native contract calls no other one, so all events of a call are its own, and `name` narrows their `args`. */
+/** A native contract in an EVM. It calls no other contract, so all events of a call are its own, and `name` narrows their `args`. */
 type NativeContract<TAbi extends LooseAbi, TEvent = EventOf<TAbi, '*'>> = EvmContract<
   TAbi,
   [TEvent] extends [never] ? EvmEvent : TEvent & Omit<EvmEvent, 'name' | 'args'>
@@ -291,19 +291,19 @@ export class Evm<TNative extends StandaloneContract = StandaloneContract> {
     return this.#accounts.balance(toAddress('address', address))
   }
 
-  /** The balance is less than 2^192. */
+  /** Sets the balance of an account. It must be less than 2^192. */
   setBalance(address: string, balance: bigint | number): void {
     const amount = toUnsigned('balance', balance, BALANCE_BITS)
     this.#accounts.setBalance(toAddress('address', address), amount)
     this.#accounts.commit()
   }
 
-  /** Under the rules of Osaka it counts the calls of a sender, also failed ones. Under those of 2.x it counts creations. */
+  /** The nonce of an account. Under the rules of Osaka it counts the calls of a sender, also failed ones. Under those of 2.x it counts creations. */
   getNonce(address: string): bigint {
     return this.#accounts.nonce(toAddress('address', address))
   }
 
-  /** The nonce is less than 2^64. The address of the next contract that the account creates follows from it. */
+  /** Sets the nonce of an account, which must be less than 2^64. The address of the next contract that the account creates follows from it. */
   setNonce(address: string, nonce: bigint | number): void {
     const count = toUnsigned('nonce', nonce, NONCE_BITS)
     this.#accounts.setNonce(toAddress('address', address), count)

@@ -3,7 +3,7 @@ import type { NamedAbiValue } from '@bcos-ts/protocol/internal/abi'
 import { refuse } from './arguments.ts'
 import type { EvmTrace } from './calls.ts'
 
-/** Longer bytes are cut. The trace itself has them all. */
+/** The most bytes of a value that the text shows. The trace itself has them all. */
 const BYTES_SHOWN = 36
 
 /** A trace as text, with a line for each call and event. Inner calls are indented. */

@@ -6,7 +6,7 @@
 import type { Deadline } from '@bcos-ts/protocol/internal/ports'
 import { StateNotFetchedError } from '../errors.ts'
 
-/** Values that one execution may miss. A loop can be endless on guesses. */
+/** The most values that one execution may miss. A loop can be endless on guesses. */
 const MISSES_MAX = 4096
 /** An execution on guesses ends after so many checks without a further miss. A check follows each call, and each `CHECK_GAS`. */
 const IDLE_CHECKS_MAX = 64
@@ -17,7 +17,7 @@ export type Question = () => Promise<void> | undefined
 
 /** The values that one execution has missed. */
 export class Misses {
-  /** The only value that the call certainly needs. */
+  /** The first missed value, which is the only one that the call certainly needs. */
   #first: string | undefined
   readonly #questions = new Map<string, Question>()
   #idleChecks = 0
@@ -51,7 +51,7 @@ export class Misses {
   }
 }
 
-/** Asks in portions, up to the first one with a failure. That is no error: a call that needs the value asks again. */
+/** Asks a source for values in portions, up to the first portion with a failure. That is no error: a call that needs the value asks again. */
 export async function askAhead(questions: Iterable<Question>, atOnce: number): Promise<void> {
   const all = [...questions]
   for (let at = 0; at < all.length; at += atOnce) {

@@ -15,20 +15,23 @@ import type { EvmEvent, EvmLog } from './calls.ts'
 
 /** What has been declared for an address, or for a piece of code. */
 interface Declared {
-  /** The latest comes first. */
+  /** The declared ABIs, the latest first. */
   abis: readonly AbiIndex[]
   name: string | undefined
 }
 
 const NOTHING: Readonly<Declared> = { abis: [], name: undefined }
-/** The first key of the CBOR map at the end of solc's code, if that map has the hash of the contract's metadata. */
+/** Matches the start of the CBOR map at the end of solc's code, if its first key is that of the hash of the contract's metadata. */
 const METADATA = /^[\u00A1-\u00A4](?:dipfs|ebzzr[01])X/
 
 export class KnownAbis {
   readonly #suite: CryptoSuite
   readonly #codeAt: (address: Address) => VmCode
   readonly #byText = new Map<string, AbiIndex>()
-  /** `source` is missing if the address had no code yet. After a `restore`, an address can get other code. */
+  /**
+   * What has been declared for each address. `source` is missing if the address had no code yet. After a `restore`, an address can get
+   * other code.
+   */
   readonly #byAddress = new Map<Address, Declared & { readonly source: string | undefined }>()
   readonly #bySource = new Map<string, Declared>()
   /** The ABIs that were given for an address without code. They may be those of any contract. */
@@ -41,7 +44,7 @@ export class KnownAbis {
     this.#codeAt = codeAt
   }
 
-  /** Takes a copy, so that later changes of the ABI have no effect. */
+  /** Indexes an ABI. Takes a copy, so that later changes of the ABI have no effect. */
   learn(abi: GivenAbi): AbiIndex {
     if (!Array.isArray(abi) || typeof abi[0] === 'string')
       refuse('abi', 'a list of objects, such as "abi" of an artifact', abi)
@@ -81,8 +84,8 @@ export class KnownAbis {
   }
 
   /**
-   * `lender` is the contract whose code has emitted the log in a delegated call, such as the implementation of a proxy.
-   * `own` is the ABI through which the program has called the address of the log.
+   * Decodes a log. `lender` is the contract whose code has emitted it in a delegated call, such as the implementation of a proxy. `own` is
+   * the ABI through which the program has called the address of the log.
    */
   event(log: EvmLog, lender?: Address, own?: AbiIndex): EvmEvent | undefined {
     const called = own?.event(log)
@@ -94,7 +97,7 @@ export class KnownAbis {
     return exact?.event ?? this.#guess(log)
   }
 
-  /** For code without an ABI. A value gets a name only if no known declaration gives that name to another value. */
+  /** Decodes a log of code without an ABI. A value gets a name only if no known declaration gives that name to another value. */
   #guess(log: EvmLog): EvmEvent | undefined {
     const all = this.all.flatMap((abi) => abi.readings(log))
     if (all.length === 0) return undefined
@@ -126,7 +129,10 @@ export class KnownAbis {
     return this.#bySource.get(this.#sourceAt(delegate ?? address) ?? '') ?? NOTHING
   }
 
-  /** Contracts of one source differ in their immutable values and their libraries, but not in their metadata. */
+  /**
+   * What identifies the source of the code at an address. Contracts of one source differ in their immutable values and their libraries, but
+   * not in their metadata.
+   */
   #sourceAt(address: Address): string | undefined {
     const code = this.#codeAt(address)
     const { bytes, hash } = code

@@ -11,9 +11,9 @@ export interface Account {
   nonce: bigint
   balance: bigint
   code: VmCode
-  /** The keys are hexadecimal text, because engines hash a bigint by its lowest 64 bits only. */
+  /** The storage of the account. The keys are hexadecimal text, because JavaScript engines hash a bigint by its lowest 64 bits only. */
   readonly slots: Map<string, bigint>
-  /** Only the holder of this token may change the account. Snapshots share all others. */
+  /** A token whose holder alone may change the account in place. Snapshots share all other accounts. */
   readonly owner?: object
 }
 
@@ -26,9 +26,9 @@ interface BaseState {
   storage(address: Address, slot: bigint): bigint
 }
 
-/** No sum of such balances overflows a word. */
+/** The most bits of a balance that a program sets. No sum of such balances overflows a word. */
 export const BALANCE_BITS = 192
-/** EIP-2681. */
+/** The most bits of a nonce (EIP-2681). */
 export const NONCE_BITS = 64
 
 const NO_CODE: VmCode = { bytes: EMPTY_BYTES }
@@ -64,7 +64,7 @@ export class MemoryAccounts implements EthereumAccountState {
     return this.#accounts
   }
 
-  /** The accounts as they are now, for ever. The next write to an account copies it. */
+  /** The present accounts, in a copy that stays valid for ever. The next write to an account copies that account. */
   snapshot(): Accounts {
     this.#owner = {}
     return new Map(this.#accounts)
@@ -90,7 +90,7 @@ export class MemoryAccounts implements EthereumAccountState {
     this.#journal = []
   }
 
-  /** Under Ethereum's rules a balance does not take an address. The rules of 2.x ask `isEmpty` too. */
+  /** Whether an address is taken. Under Ethereum's rules a balance does not take an address. The rules of 2.x ask `isEmpty` too. */
   exists(address: Address): boolean {
     const { nonce, code, slots } = this.#read(address)
     return nonce > 0n || code.bytes.length > 0 || slots.size > 0

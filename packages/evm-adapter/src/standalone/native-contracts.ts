@@ -6,7 +6,7 @@ import { refuse } from './arguments.ts'
 
 const EXPECTED = 'a list such as [forEvm(counter)], with forEvm of @bcos-ts/precompiled'
 
-/** With what `forEvm` adds for contracts that share an address. */
+/** A native contract with the members that `forEvm` adds for versions that share an address. */
 interface Version extends StandaloneContract {
   readonly since?: number
   readonly assertVersions?: (versions: readonly object[]) => void

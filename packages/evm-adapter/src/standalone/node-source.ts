@@ -13,7 +13,7 @@ import type {
   SourceAccount,
 } from './state-source.ts'
 
-/** A larger list of a node is cut. */
+/** The most predicted accesses that are taken from a node. A larger list is cut. */
 const PREDICTED_MAX = 65_536
 const ADDRESS = /^0x[\da-f]{40}$/i
 const WORD = /^0x[\da-f]{1,64}$/i
@@ -33,7 +33,7 @@ export class NodeSource implements PredictingSource {
   readonly #block: PinnedBlock
   /** The requests that have not been sent yet, and their answers. */
   #next: { readonly requests: RpcRequest[]; readonly answers: Promise<unknown[]> } | undefined
-  /** Batches take turns, so that many calls at once do not flood the node. */
+  /** The end of the last batch. Batches take turns, so that many calls at once do not flood the node. */
   #turn: Promise<unknown> = Promise.resolve()
 
   constructor(endpoint: RpcEndpoint, block: PinnedBlock) {
@@ -55,7 +55,7 @@ export class NodeSource implements PredictingSource {
     return this.#read('eth_getStorageAt', address, quantity(slot))
   }
 
-  /** Runs the call on the node. A trace comes first, because geth wants the sender of an access list to afford its gas. */
+  /** Runs the call on the node, to learn what it reads. A trace comes first, because geth wants the sender of an access list to afford its gas. */
   async predictAccesses(
     call: PredictedCall,
     written: Accounts,
@@ -103,7 +103,7 @@ export class NodeSource implements PredictingSource {
     return { requests, answers }
   }
 
-  /** A number can come to mean another block, so the last request checks its hash. */
+  /** Sends requests about the forked block. Its number can come to mean another block, so a last request checks its hash. */
   async #send(requests: readonly RpcRequest[]): Promise<unknown[]> {
     const { number, hash } = this.#block
     const answers = await sendAll(this.#endpoint, [

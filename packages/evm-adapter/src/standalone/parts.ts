@@ -11,13 +11,13 @@ import { MemoryAccounts } from './memory-accounts.ts'
 import { openContracts } from './native-contracts.ts'
 import type { FetchedState } from './state-source.ts'
 
-/** Ethereum's tools use this id for local chains. */
+/** The default chain id. Ethereum's tools use it for local chains. */
 export const CHAIN_ID = 1337n
 
 interface PartsInit extends Omit<InterpreterInit, 'hash'> {
   readonly hardfork: Hardfork
   readonly suite: CryptoSuite
-  /** The precompiled contracts use this suite. */
+  /** The standard suite, which the precompiled contracts use. */
   readonly standard: CryptoSuite
   readonly chainId: bigint
   readonly curves: OsakaCrypto | undefined
@@ -69,6 +69,6 @@ export function assembleParts(init: PartsInit): Parts {
   return { accounts, watcher, world, fetched: init.fetched }
 }
 
-/** The executor takes milliseconds. Contracts see seconds under the rules of Osaka. */
+/** Converts the time that contracts see to the milliseconds of the executor. They see seconds under the rules of Osaka. */
 export const toMilliseconds = (timestamp: bigint, hardfork: Hardfork): bigint =>
   hardfork === 'osaka' ? 1000n * timestamp : timestamp

@@ -39,7 +39,7 @@ export async function resultsOf(
   return (await sendAll(endpoint, requests)).map(toResult)
 }
 
-/** Throws an answer that is an error. */
+/** Returns the result in an answer, or throws the answer if it is an error. */
 export function toResult(answer: unknown): unknown {
   if (answer instanceof ForkNodeError) throw answer
   return answer
@@ -77,7 +77,7 @@ function reasonOf(answer: unknown): string {
   return typeof message === 'string' ? message.slice(0, 300) : 'no result'
 }
 
-/** Errors do not show the address, which often contains a key. */
+/** Posts a JSON-RPC message. Its errors do not show the URL, which often contains a key. */
 async function post({ url, headers, timeoutMs }: RpcEndpoint, message: unknown): Promise<unknown> {
   const signal = AbortSignal.timeout(timeoutMs)
   let status: number | undefined

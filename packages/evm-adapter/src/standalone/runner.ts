@@ -18,9 +18,9 @@ import { type Parts, toMilliseconds } from './parts.ts'
 import type { Block } from './saved-state.ts'
 import { Recorder } from './trace.ts'
 
-/** Tokens refuse the zero address, so the default sender is another one. */
+/** The sender of a call that names none. It is not the zero address, which tokens refuse. */
 export const DEFAULT_SENDER = '0x1000000000000000000000000000000000000001'
-/** Frames count gas in numbers, with room for sums. */
+/** The most bits of a gas limit. Frames count gas in numbers, with room for sums. */
 export const GAS_BITS = 52
 export const BLOCK_NUMBER_BITS = 53
 export const TIMESTAMP_BITS = 63
@@ -60,7 +60,7 @@ export class Runner {
     this.#gas = gas
   }
 
-  /** Native contracts and sources of state run within a call. A write from there would make half of that call final. */
+  /** Throws while a call runs. Native contracts and sources of state run within a call, and a write from there would make half of that call final. */
   assertIdle(): void {
     if (this.#isRunning) throw new EvmBusyError()
   }
@@ -195,7 +195,7 @@ export class Runner {
   }
 }
 
-/** The interpreter cuts the bytes of logs from shared buffers, which a kept result must not hold. */
+/** Copies a log. The interpreter cuts the bytes of logs from shared buffers, which a kept result must not hold. */
 const copyOfLog = ({ address, topics, data }: LogEntry): EvmLog => ({
   address: `0x${address}`,
   topics: topics.map((topic) => new Uint8Array(topic)),

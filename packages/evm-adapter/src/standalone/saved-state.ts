@@ -34,11 +34,11 @@ const WORD = 32
 const COUNT = 4
 const ACCOUNT_HEAD = ADDRESS + 2 * WORD + 2 * COUNT
 
-/** Addresses have one length, and the keys of slots have no leading zeros. */
+/** Orders hexadecimal keys by their value. Addresses have one length, and the keys of slots have no leading zeros. */
 const byKey = ([a]: readonly [string, unknown], [b]: readonly [string, unknown]): number =>
   a.length - b.length || (a < b ? -1 : 1)
 
-/** `rules` names the hardfork and the suite. */
+/** Encodes the whole state as bytes. `rules` names the hardfork and the suite. */
 export function encodeState(
   accounts: Accounts,
   rules: string,
@@ -72,7 +72,7 @@ export function encodeState(
   return bytes
 }
 
-/** Throws {@link InvalidEvmStateError} for all bytes that {@link encodeState} does not write for these rules. */
+/** Decodes a saved state. Throws {@link InvalidEvmStateError} for all bytes that {@link encodeState} does not write for these rules. */
 export function decodeState(
   bytes: Uint8Array,
   rules: string,

@@ -24,7 +24,7 @@ type Quantity = bigint | number | string
 export interface SourceAccount {
   readonly nonce?: Quantity | undefined
   readonly balance?: Quantity | undefined
-  /** Bytes or hexadecimal text. */
+  /** The code of the account, as bytes or hexadecimal text. */
   readonly code?: Uint8Array | string | undefined
 }
 
@@ -33,7 +33,7 @@ export interface SourceAccount {
  * It may then be asked for 100 values at once, also for some that no call needs.
  */
 export interface StateSource {
-  /** `undefined` for an account that does not exist. Its slots are then 0 without a question. */
+  /** The account at an address, or `undefined` if it does not exist. Its slots are then 0, and the source is not asked for them. */
   account(
     address: `0x${string}`,
   ): SourceAccount | undefined | PromiseLike<SourceAccount | undefined>
@@ -56,18 +56,21 @@ export interface PredictingSource extends StateSource {
 /** How often each call of one `evm.fetching` has missed values. */
 export type Rounds = Map<string, number>
 
-/** A length and its items take two rounds. After that a prediction is worth its cost, at ever longer intervals. */
+/**
+ * Whether to ask for a prediction after so many rounds of misses. A length and its items take two rounds. After that a prediction is worth
+ * its cost, at ever longer intervals.
+ */
 const isPredictedAfter = (rounds: number): boolean => rounds >= 2 && (rounds & (rounds - 1)) === 0
 
-/** Questions that a source of a program has open for one call. */
+/** The most questions that a program's source has open at once for one call. */
 const QUESTIONS_AT_ONCE = 100
 
 export class FetchedState {
   /** The answers that the running function of `evm.fetching` has missed. */
   #pending: Promise<void> | undefined
-  /** Set while such a function runs. */
+  /** How often each call has missed values. It is set while a function of `evm.fetching` runs. */
   #rounds: Rounds | undefined
-  /** Set while an execution may continue with guesses. */
+  /** The values that the running execution has missed. It is set while that may continue with guesses. */
   #misses: Misses | undefined
   readonly #source: StateSource & Partial<PredictingSource>
   readonly #atOnce: number
@@ -125,7 +128,7 @@ export class FetchedState {
         ]
         this.#pending = quiet(allOf(answers))
       }
-      // This replaces the result or the error of an execution on guesses.
+      // After a miss, this error replaces the result or the error of the execution on guesses.
       misses.assertNone()
     }
   }
@@ -141,7 +144,7 @@ export class FetchedState {
     )
   }
 
-  /** The guess for a missing account is that it does not exist. */
+  /** The account from the source. While the answer is missing, the guess is that it does not exist. */
   account(address: Address): Account | undefined {
     if (!this.#accounts.has(address)) this.#miss(accountSubject(address), this.#forAccount(address))
     return this.#accounts.get(address)
@@ -151,7 +154,7 @@ export class FetchedState {
     return this.#accounts.get(address)
   }
 
-  /** The guess for a missing slot is 0. */
+  /** The value of a slot from the source. While the answer is missing, the guess is 0. */
   storage(address: Address, slot: bigint): bigint {
     const subject = slotSubject(address, slot)
     if (!this.#slots.has(subject) && this.account(address) !== undefined)
@@ -182,7 +185,7 @@ export class FetchedState {
           )
   }
 
-  /** Returns if the answer is there at once, or if the execution continues with a guess. */
+  /** Asks for a missing value. Returns if the answer is there at once, or if the execution continues with a guess. */
   #miss(subject: string, question: Question): void {
     if (this.#misses?.hasAny !== true) {
       const answer = question()
@@ -238,7 +241,7 @@ async function allOf(answers: readonly (Promise<void> | undefined)[]): Promise<v
   await Promise.all(answers.filter((one) => one !== undefined))
 }
 
-/** Outside of `evm.fetching` nobody waits for an answer, and its rejection would end the process. */
+/** Marks the rejection of an answer as handled. Outside of `evm.fetching` nobody waits for it, and it would end the process. */
 function quiet(answer: Promise<void>): Promise<void> {
   answer.catch(() => {})
   return answer

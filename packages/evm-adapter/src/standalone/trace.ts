@@ -49,7 +49,7 @@ export class Recorder extends FrameTracer {
     this.#watcher.log(entry)
   }
 
-  /** Call it before the writes are discarded, because it looks at the code of new contracts. */
+  /** Decodes a frame and its inner calls. Call it before the writes are discarded, because it looks at the code of new contracts. */
   decode(frame: TracedFrame): EvmTrace {
     const { kind, to, input, output } = frame
     const lender = kind === 'delegatecall' || kind === 'callcode' ? to : undefined
@@ -80,7 +80,10 @@ export class Recorder extends FrameTracer {
     }
   }
 
-  /** A proxy passes its input on, so the ABI of its implementation comes next. Any other ABI gives at least the right types. */
+  /**
+   * The function that a frame calls. A proxy passes its input on, so the ABI of its implementation comes after its own. Any other ABI gives
+   * at least the right types.
+   */
   #functionOf({ input, calls }: TracedFrame, to: Address): KnownFunction | undefined {
     const forwarded = calls.find(
       (one) => one.kind === 'delegatecall' && equalBytes(one.input, input),
@@ -122,7 +125,7 @@ function argumentsOf({ inputs = [] }: AbiItem, input: Uint8Array): Record<string
   return namedArguments(inputs, decodeAbi(inputs, input.subarray(SELECTOR_BYTES)))
 }
 
-/** Any contract can send or return bytes that do not fit a function. The trace still has the bytes. */
+/** The result of `decode`, or `undefined` if the bytes do not fit. Any contract can send or return such bytes. The trace still has them. */
 function ifFitting<T>(decode: () => T): T | undefined {
   try {
     return decode()

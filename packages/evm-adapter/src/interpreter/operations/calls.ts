@@ -11,7 +11,7 @@ import { fromWord, toWord, type Word } from '../words.ts'
 import { toAddress } from './environment.ts'
 
 const DEPTH_MAX = 1024
-/** More gas than any frame has. */
+/** An amount of gas that is more than any frame has. */
 const ALL = toWord(2n ** 64n)
 
 /** The requested gas, but at most 63/64 of the remaining gas (EIP-150). */

@@ -21,7 +21,7 @@ const FAR = 2 ** 40
 
 const place = (word: Word): number => (word > FAR ? FAR : Number(word))
 
-/** The price depends on the exponent. */
+/** EXP, whose price depends on the length of the exponent. */
 export function exp(frame: Frame, base: Word, exponent: Word): Word {
   return frame.charge(EXP_BYTE * significantBytes(exponent)) ? power(base, exponent) : 0
 }
@@ -82,7 +82,7 @@ export const extcodecopy: Effect = (frame, account = 0, ...copy) => {
   copyToMemory(frame, frame.host.getCode(toAddress(account)), { to, from, size })
 }
 
-/** Unlike the others it must not read after the end. */
+/** RETURNDATACOPY. Unlike the other copy instructions, it must not read after the end. */
 export function returndatacopy(frame: Frame, to: Word, from: Word, size: Word): void {
   if (!frame.expand(to, size)) return
   const length = Number(size)

@@ -7,7 +7,7 @@ import { addressOfNumber } from '@bcos-ts/protocol/internal/contracts'
 import type { Frame } from '../machine.ts'
 import { fromWord, toWord, type Word, wordOfBytes } from '../words.ts'
 
-/** Solidity asks for the size of a contract's code before each call, so the same word comes twice. */
+/** The last word that was converted to an address. Solidity asks for the size of a contract's code before each call, so the same word comes twice. */
 let lastWord: Word | undefined
 let lastAddress: Address = ''
 
@@ -35,7 +35,7 @@ export const number = (frame: Frame): Word => frame.host.context.blockNumber
 export const gaslimit = (frame: Frame): Word => toWord(frame.host.context.gasLimit)
 export const calldatasize = (frame: Frame): Word => frame.callData.length
 export const codesize = (frame: Frame): Word => frame.program.code.length
-/** COINBASE, DIFFICULTY and CHAINID (protocol/execution §6). */
+/** The result of COINBASE, DIFFICULTY and CHAINID, which is always 0 (protocol/execution §6). */
 export const zero = (): Word => 0
 
 export function balance(frame: Frame, account: Word): Word {

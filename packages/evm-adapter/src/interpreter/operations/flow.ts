@@ -27,7 +27,7 @@ const end =
     frame.stop(status)
   }
 
-/** RETURN */
+/** RETURN: ends the frame with success. */
 export const finish: (frame: Frame) => void = end('success')
 export const revert: (frame: Frame) => void = end('revert')
 

@@ -14,10 +14,7 @@ export function passesSentry(frame: Frame): boolean {
   return spare >= 0
 }
 
-/**
- * There is no net metering: the price depends only on the current value (protocol/execution §5). The write comes before the
- * charge.
- */
+/** SSTORE without net metering: the price depends only on the current value (protocol/execution §5). The write comes before the charge. */
 export function sstore(frame: Frame, slot: Word, value: Word): void {
   const { host, message, environment } = frame
   if (message.isStatic) return frame.stop('staticViolation')
