@@ -17,7 +17,10 @@ export function buildInfo(): Pick<
   }
 }
 
-/** From the manifest next to the source folder and the build folder. A bundle has none, or that of its application. */
+/**
+ * The version of this package, from the manifest next to the source folder and the build folder. A bundle has no manifest, or that of its
+ * application.
+ */
 function packageVersion(): string {
   try {
     const text = readFileSync(new URL('../package.json', import.meta.url), 'utf8')

@@ -14,7 +14,7 @@ import {
 import type { CertificateSet, NodeFiles } from './node-files.ts'
 
 const DAY_MS = 86_400_000
-/** Allows an agency several weeks to sign a new certificate. */
+/** How long before a certificate expires the warnings begin. It allows an agency several weeks to sign a new one. */
 const NOTICE_MS = 30 * DAY_MS
 
 export interface CertificateWatchParts {

@@ -43,10 +43,10 @@ export interface ChainContracts {
   readonly proofs?: ProofVerifier
 }
 
-/** The program of all threads of a node. It imports the module of parts. A bundle lacks it. */
+/** The program that all threads of a node run. It imports the module of parts. It is `undefined` in a bundle, which lacks it. */
 const THREAD_ENTRY = findProgram(() => new URL('./threads/thread.js', import.meta.url))
 
-/** That program, for a feature that cannot do without it. Throws `NODE_FEATURE_NOT_OFFERED` in a bundle. */
+/** The program of a node's threads, for a feature that cannot do without it. Throws `NODE_FEATURE_NOT_OFFERED` in a bundle. */
 export function threadEntry(feature: string): URL {
   if (THREAD_ENTRY !== undefined) return THREAD_ENTRY
   throw new FeatureNotOfferedError('@bcos-ts/node', {
@@ -113,7 +113,7 @@ export function stateHashOf(
   return hashesStateWithSha256 && suite.name === 'standard' ? sha256 : suite.hash
 }
 
-/** Ethereum's contracts use Ethereum's cryptography on guomi chains too (protocol/cryptography §2). */
+/** The cryptography of Ethereum's precompiled contracts, which is Ethereum's own on guomi chains too (protocol/cryptography §2). */
 function ethereumCrypto(suites: NodeSuites): EthereumCrypto {
   const bn254 = createBn254Contracts()
   return {

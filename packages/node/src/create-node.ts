@@ -60,8 +60,8 @@ export interface NodeInit extends ReplaceableParts {
   /** The cores for which the node plans its threads. @default `BCOS_TS_CORES`, or all */
   readonly cores?: number | undefined
   /**
-   * How many groups get their own thread without `tx_execute.own_thread`. With any number, groups that wait for a token or a
-   * database server get one too. @default none
+   * How many groups get their own thread without `tx_execute.own_thread`. With any number, groups that wait for an HSM or a database server
+   * get one too. @default none
    */
   readonly groupThreadsMax?: number | undefined
   readonly contracts: ChainContracts
@@ -78,7 +78,7 @@ export interface NodeInit extends ReplaceableParts {
   readonly metrics: Metrics
   /** Receives the times of all transactions, for example a `TraceExporter`. */
   readonly traces?: GroupComponents['traces']
-  /** The node cannot continue: its disk failed, or an invariant is broken. */
+  /** Called when the node cannot continue: its disk failed, or an invariant is broken. */
   readonly onFailure: (error: Error) => void
 }
 
@@ -254,7 +254,7 @@ function aboutNode({ nodeId, version, identity, chainId, engines }: NodeService)
   return { nodeId, version, identity, chainId, ...(engines !== undefined && { engines }) }
 }
 
-/** SDKs parse both version numbers strictly, and detect the suite from the first (protocol/json-rpc §8). */
+/** The versions that a node reports. SDKs parse both numbers strictly, and detect the suite from the first (protocol/json-rpc §8). */
 export function versionOf(config: NodeConfig): NodeVersion {
   return {
     binary: `${config.rules.binaryVersion ?? BINARY_VERSION}${config.chain.isGuomi ? ' gm' : ''}`,

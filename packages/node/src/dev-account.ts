@@ -1,11 +1,11 @@
 import { toHex, utf8 } from '@bcos-ts/common'
 import type { CryptoSuite } from '@bcos-ts/crypto'
 
-/** The keys are the same in every development chain and publicly known. */
+/** An account of a development chain. The keys are the same in every such chain and publicly known. */
 export interface DevAccount {
-  /** 40 hexadecimal digits. */
+  /** The address as 40 hexadecimal digits. */
   readonly address: string
-  /** With `0x`, as in every answer of the SDK. */
+  /** The address with `0x`, as in every answer of the SDK. */
   readonly address0x?: string
   readonly secretKey: Uint8Array
 }

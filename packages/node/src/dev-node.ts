@@ -46,7 +46,7 @@ const ACCOUNTS = 10
 
 /** Options of a development chain. */
 export interface DevNodeInit extends Omit<StartOptions, 'ports' | 'cores'> {
-  /** IP address on which it listens. Whoever reaches it controls the chain. @default '127.0.0.1' */
+  /** IP address on which the node listens. Whoever reaches it controls the chain. @default '127.0.0.1' */
   readonly host?: string
   /**
    * Port of JSON-RPC and WebSocket. 0 selects a free one.
@@ -55,19 +55,19 @@ export interface DevNodeInit extends Omit<StartOptions, 'ports' | 'cores'> {
   readonly port?: number
   /** @default 10 */
   readonly accountCount?: number
-  /** The groups have the numbers from 1 on. @default 1 */
+  /** The number of groups. They have the ids from 1 on. @default 1 */
   readonly groupCount?: number
   /**
-   * SM2 and SM3 instead of secp256k1 and Keccak.
+   * Whether the chain uses SM2 and SM3 instead of secp256k1 and Keccak.
    * @default false
    */
   readonly isGuomi?: boolean
   /**
-   * The native contracts for hidden transfers, which C++ nodes do not have.
+   * Whether the group has the native contracts for hidden transfers, which C++ nodes do not have.
    * @default false
    */
   readonly hasHiddenTransfers?: boolean
-  /** Hidden transfers with deposits of tokens, offers and replaceable viewing keys. @default false */
+  /** Whether the group has hidden transfers with deposits of tokens, offers and replaceable viewing keys. @default false */
   readonly hasHiddenSettlement?: boolean
   /**
    * Extensions of the group. Those that they need are added. In a closed group, the first account is the only member, and
@@ -75,7 +75,7 @@ export interface DevNodeInit extends Omit<StartOptions, 'ports' | 'cores'> {
    */
   readonly extensions?: readonly (OptionalExtension | 'closed_group')[]
   /**
-   * The rules of 2.x, as a chain with C++ members has them. Otherwise the group has `safe_rules`, and the first account is
+   * Whether the group has the rules of 2.x, as a chain with C++ members has them. Otherwise it has `safe_rules`, and the first account is
    * its owner.
    * @default false
    */

@@ -35,13 +35,13 @@ import { isEncryptedKey, readableKey } from './unlock-files.ts'
 /** A stopped node, and the key manager for its data key. */
 export interface EncryptNodeInit {
   readonly configFile: string
-  /** `host:port`, used when `config.ini` names none. */
+  /** The key manager as `host:port`, used when `config.ini` names none. */
   readonly keyManager: string
   readonly suite: CryptoSuite
   readonly random: RandomSource
   /** Leaves the keys plain that a C++ node cannot decrypt, and decrypts them if they are encrypted. @default false */
   readonly isForCppNode?: boolean | undefined
-  /** Called after all checks, before the first change. It refuses by throwing. */
+  /** Called after all checks, before the first change. It can refuse the encryption by throwing. */
   readonly beforeChanges?: () => void | Promise<void>
   /** Called with the folder of a database and the number of entries that are encrypted. */
   readonly progress?: (folder: string, entries: number) => void
@@ -50,8 +50,9 @@ export interface EncryptNodeInit {
 const DATA_KEY_BYTES = 32
 
 /**
- * Throws `STORAGE_OPEN_FAILED` when the node runs, `NODE_KEY_MANAGER`, and `NODE_ENCRYPTION_NOT_OFFERED` for groups whose
- * storage cannot encrypt. Before the first change, it checks that all databases can be opened.
+ * Encrypts the data and the private keys of a stopped node. Throws `STORAGE_OPEN_FAILED` when the node runs, `NODE_KEY_MANAGER`, and
+ * `NODE_ENCRYPTION_NOT_OFFERED` for groups whose storage cannot encrypt. Before the first change, it checks that all databases can be
+ * opened.
  */
 export async function encryptNode(init: EncryptNodeInit): Promise<void> {
   await (

@@ -39,7 +39,7 @@ import { nodeErrorGuide } from './error-guide.ts'
 
 /** Help for one error. */
 export interface ErrorHelp extends ErrorGuide {
-  /** `CONFIG_SYNTAX`. Numeric codes have a name with a prefix, such as `STATUS_OUT_OF_GAS`. */
+  /** The code of the error, such as `CONFIG_SYNTAX`. Numeric codes have a name with a prefix, such as `STATUS_OUT_OF_GAS`. */
   readonly code: string
   readonly area: string
   readonly number?: number
@@ -77,7 +77,7 @@ function numbered(
 
 const AMOP = { area: 'Answers of AMOP', prefix: 'AMOP' }
 
-/** Without those of the SDK and of the command line. */
+/** Help for all errors of a node, without those of the SDK and of the command line. */
 export const nodeErrorHelp: readonly ErrorHelp[] = [
   ...helpOf('Configuration and start of a node', { ...nodeErrorGuide, ...threadErrorGuide }),
   ...helpOf('The chain on disk', { ...storageErrorGuide, ...ledgerErrorGuide }),

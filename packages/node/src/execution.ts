@@ -42,9 +42,9 @@ import { InvalidPartsError } from './errors.ts'
 /** The storage, genesis and contracts of a chain. */
 export interface ChainInit {
   readonly suite: CryptoSuite
-  /** Already started. */
+  /** The storage of the chain, which must be started already. */
   readonly storage: TableStorage
-  /** What blocks read. @default `storage` */
+  /** The storage from which the execution of blocks reads. @default `storage` */
   readonly readStorage?: Pick<TableStorage, 'select' | 'takesDeltas'> | undefined
   /** `openBlock` of the storage engine, with which old receipts are read without their whole block. */
   readonly openBlock?: EngineStorage['openBlock'] | undefined
@@ -69,9 +69,9 @@ export interface ChainInit {
 export interface Chain {
   readonly store: BlockStore
   readonly executor: BlockExecutor
-  /** For `openInspector` of `@bcos-ts/workers`. */
+  /** The chain in the form that `openInspector` of `@bcos-ts/workers` needs. */
   readonly inspected?: InspectedChain
-  /** For the thread of a node that verifies proofs. It can change in any release. */
+  /** The executor as the thread of a node that verifies proofs needs it. It can change in any release. */
   readonly batching?: BatchingExecutor | undefined
 }
 
@@ -138,7 +138,10 @@ export async function openChain(init: ChainInit): Promise<Chain> {
   return { store, executor, inspected, batching }
 }
 
-/** A program may have written the file of an older group again, from today's template. Only the state says which rules it has. */
+/**
+ * The genesis as older templates would have written it. A program may have written the file of an older group again, from today's template.
+ * Only the state says which rules the group has.
+ */
 function olderForms(genesis: GenesisParameters): readonly GenesisParameters[] {
   const { ethereum, extensions = [], terms } = genesis
   const last = { ...genesis, extensions: extensions.filter((name) => name !== 'own_mandates') }
@@ -147,7 +150,7 @@ function olderForms(genesis: GenesisParameters): readonly GenesisParameters[] {
     extensions: last.extensions.filter((name) => name !== 'asset_creators'),
   }
   const old = { ...recent, extensions: recent.extensions.filter((name) => name !== 'consent') }
-  // Terms are newer than the other rules.
+  // A genesis with terms has no older form, because terms are newer than the remaining rules.
   if (terms !== undefined) return [last, recent, old]
   const older = { ...old, extensions: old.extensions.filter((name) => name !== 'ownership') }
   return ethereum

@@ -51,7 +51,7 @@ export class FileSignals implements Startable {
     }
   }
 
-  /** A file that cannot be removed would trigger the action ten times per second. */
+  /** Removes a signal file, and returns whether that worked. A file that stays would trigger its action ten times per second. */
   #take(file: string): boolean {
     try {
       rmSync(file)

@@ -1,5 +1,5 @@
 /**
- * For the other packages of bcos-ts. It can change in any release.
+ * The entry of this package for the other packages of bcos-ts. It can change in any release.
  * @module
  */
 export * from './index.ts'

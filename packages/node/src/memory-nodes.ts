@@ -39,7 +39,7 @@ export interface MemoryNodesInit extends ReplaceableParts {
   /** Parent of the nodes' folders. */
   readonly folder: string
   readonly size: number
-  /** By position, for nodes whose folders have data already. @default new keys */
+  /** The secret keys by position, for nodes whose folders have data already. @default new keys */
   readonly secretKeys?: readonly Uint8Array[] | undefined
   readonly suites: NodeSuites
   readonly suite: CryptoSuite
@@ -55,7 +55,7 @@ export interface MemoryNodesInit extends ReplaceableParts {
   readonly registry?: (files: GroupRegistry, position: number) => GroupRegistry
   /** Contracts of a node, requested for each start. Default: those of 2.9. */
   readonly contracts?: (position: number) => ChainContracts
-  /** A group on its own thread has the system's clock and timers. @default the system's */
+  /** The clock of the nodes. A group on its own thread has the system's clock and timers. @default the system's */
   readonly clock?: Clock
   /** @default the system's */
   readonly timers?: Timers

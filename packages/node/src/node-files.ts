@@ -14,7 +14,7 @@ import { ConfigUnreadableError } from './errors.ts'
 /** PEM texts of one certificate set. */
 export interface CertificateSet {
   readonly key: string
-  /** The key whose address `key` contains, once it is opened. */
+  /** The key in an HSM whose address `key` contains, once it is opened. */
   readonly tokenKey?: EcKeyPair | undefined
   readonly certificate: string
   readonly ca: string
@@ -28,13 +28,13 @@ export interface NodeFiles {
   /** The folder of `config.ini`. Its relative paths start here. */
   readonly folder: string
   readonly config: NodeConfig
-  /** For P2P. */
+  /** The key and certificates for P2P. */
   readonly node: CertificateSet
-  /** For SDKs: RSA, secp256k1, or the same as for P2P (protocol/channel §3). */
+  /** The key and certificates for SDKs: RSA, secp256k1, or the same as for P2P (protocol/channel §3). */
   readonly channel: CertificateSet
 }
 
-/** Throws `CONFIG_UNREADABLE` with the name of the file, and errors of the parsers. */
+/** Reads `config.ini`, the keys and the certificates of a node. Throws `CONFIG_UNREADABLE` with the name of the file, and errors of the parsers. */
 export function readNodeFiles(configFile: string): NodeFiles {
   const folder = dirname(resolve(configFile))
   const hasGuomiKey = existsSync(join(folder, 'conf', 'gmnode.key'))
@@ -49,7 +49,7 @@ export function readNodeFiles(configFile: string): NodeFiles {
 
 const OPENSSL_FILES = { key: 'node.key', certificate: 'node.crt', authority: 'ca.crt' }
 
-/** `undefined` when SDKs see the certificates of P2P. */
+/** Reads the key and certificates for SDKs. Returns `undefined` when SDKs see the certificates of P2P. */
 function readChannelSet(
   folder: string,
   { isGuomi, isGuomiChannel, isRsaChannel }: NodeConfig['chain'],

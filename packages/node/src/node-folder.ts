@@ -29,13 +29,13 @@ export interface NodeFolder extends UnlockedFiles {
   readonly suite: CryptoSuite
   readonly registry: FileGroupRegistry
   readonly parts: LoadedParts | undefined
-  /** Throws `NODE_FEATURE_NOT_OFFERED` when the parts of the group do not allow the feature. */
+  /** A group of this node. Throws `NODE_FEATURE_NOT_OFFERED` when the parts of the group do not allow the feature. */
   group(groupId: number, feature?: Feature): StoredGroup
 }
 
 /**
- * Throws the errors of the files, of the module of parts, and of the key manager. The key manager gets one attempt, unless
- * `keyManager` is given: a program that runs unattended then waits for it as a node does.
+ * Opens the folder of a node for work on its data. Throws the errors of the files, of the module of parts, and of the key manager. The key
+ * manager gets one attempt, unless `keyManager` is given: a program that runs unattended then waits for it as a node does.
  */
 export async function openNodeFolder(
   configFile: string,
@@ -81,7 +81,7 @@ export function storageAfterMove(node: NodeFolder, groupId: number, text: string
   return parts.storage
 }
 
-/** A database server knows its node by this id. The key may be in a hardware module, so it comes from the certificate. */
+/** The node id, by which a database server knows its node. The key may be in a hardware module, so the id comes from the certificate. */
 function selfOf({ node }: NodeFiles): string {
   try {
     const [{ key }] = certificatesFromPem(node.certificate)

@@ -13,7 +13,7 @@ import {
 import { scrapeMetrics } from '@bcos-ts/telemetry/prometheus'
 import type { NodeFiles } from './node-files.ts'
 
-/** With the certificates of the JSON-RPC port, if it has TLS. */
+/** The files of a node, with the certificates of the JSON-RPC port if it has TLS. */
 type FilesInUse = NodeFiles & { readonly rpc?: string | undefined }
 
 /** What a node serves to monitoring: `/metrics`, `/health` and `/ready`. `files` has the certificates in use. */
@@ -49,7 +49,7 @@ function machineOf({ folder, config, node, channel, rpc }: FilesInUse): Machine 
   }
 }
 
-/** An unreadable certificate must not take all other metrics with it. */
+/** When these certificates expire. An unreadable certificate must not take all other metrics with it. */
 function expiriesOf(read: () => string): readonly number[] {
   try {
     return certificatesFromPem(read()).map(({ notAfterMs }) => notAfterMs)

@@ -5,7 +5,7 @@ import { FeatureNotOfferedError } from './errors.ts'
 import type { NodeFiles } from './node-files.ts'
 import { type UnlockedFiles, unlockFiles } from './unlock-files.ts'
 
-/** A signature in a token blocks a thread that also serves clients and peers. */
+/** The time limit for a signature in an HSM, which blocks a thread that also serves clients and peers. */
 export const SIGNATURE_DEADLINE_MS = 1000
 
 /**

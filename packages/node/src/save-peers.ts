@@ -8,7 +8,7 @@ import { formatEndpoint } from '@bcos-ts/network/internal'
 import { withPeers } from '@bcos-ts/protocol/internal/ini'
 import { parseNodeConfig } from './config/node-config.ts'
 
-/** Accepts host names, addresses and ports, so that no value can start a new line or key. */
+/** Matches printable ASCII without blanks. That accepts host names, addresses and ports, and no value can start a new line or key. */
 const PRINTABLE = /^[\x21-\x7e]+$/
 
 /**
@@ -42,7 +42,7 @@ export function writePeers(
   })
 }
 
-/** The new file must contain the requested peers. Otherwise the node would not start again. */
+/** Throws unless the new text of `config.ini` contains the requested peers. Otherwise the node would not start again. */
 function checkPeers(text: string, file: string, endpoints: readonly string[]): void {
   const { p2p } = parseNodeConfig(text, file)
   const saved = new Set(p2p.peers.map(({ host, port }) => formatEndpoint(host, port)))

@@ -12,7 +12,10 @@ import type { NodeFiles } from './node-files.ts'
 import { inspectDatabase } from './parts/database-storage.ts'
 
 const POLL_MS = 500
-/** A holder that was seen for this long has waited for its observers, and the rest of its lease has passed. */
+/**
+ * How long a standby must have seen a process hold the databases for their release to count as a takeover. By then the holder has waited
+ * for its observers, and the rest of its lease has passed.
+ */
 const SETTLED_MS = 30_000
 
 export interface SharedDatabase {
@@ -70,7 +73,7 @@ async function holderOf(databases: readonly SharedDatabase[]): Promise<string | 
   return states.find(({ holder }) => holder !== undefined)?.holder
 }
 
-/** Resolves when no process holds one of them, or when `signal` aborts. */
+/** Resolves when no process holds one of the databases, or when `signal` aborts. */
 export async function waitForDatabases(
   databases: readonly SharedDatabase[],
   report: (reason: string) => void,
@@ -91,7 +94,7 @@ export async function waitForDatabases(
       if (!isBcosError(error, 'STORAGE_UNAVAILABLE')) throw error
       reason = messageOf(error)
       heldSinceMs = Infinity
-      // The holder could not extend its lease either, and may need to open its groups again.
+      // The process that holds the database could not extend its lease either, and may need to open its groups again.
       notBeforeMs = clock.nowMs() + 3 * BEAT_MS
     }
     if (reason !== undefined && reason !== reported) report((reported = reason))

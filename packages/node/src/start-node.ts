@@ -90,8 +90,8 @@ export interface StartOptions extends ReplaceableParts {
   /** The cores for which the node plans its threads. @default `BCOS_TS_CORES`, or all */
   readonly cores?: number | undefined
   /**
-   * How many groups get their own thread without `tx_execute.own_thread`. With any number, groups that wait for a token or a
-   * database server get one too. @default none
+   * How many groups get their own thread without `tx_execute.own_thread`. With any number, groups that wait for an HSM or a database server
+   * get one too. @default none
    */
   readonly groupThreadsMax?: number | undefined
   /** @default `chainContracts(suites)`: those of a 2.9 chain */
@@ -226,7 +226,7 @@ interface ClientServers {
   readonly listener: TlsListener
 }
 
-/** Servers start last and stop first, because they depend on everything else. */
+/** Creates the servers for clients. They start last and stop first, because they depend on everything else. */
 function createServers(
   files: NodeFiles,
   { node, groups, network, rpc, flow, settingsOf, setForwarding, logger, metrics }: ServerServices,

@@ -16,9 +16,9 @@ import type { CertificateSet, NodeFiles } from './node-files.ts'
 
 /** The files of a node after its key manager has answered. */
 export interface UnlockedFiles {
-  /** With readable private keys. */
+  /** The files of the node, with readable private keys. */
   readonly files: NodeFiles
-  /** `undefined` when `storage_security` is disabled. */
+  /** The encryption of the node's data, or `undefined` when `storage_security` is disabled. */
   readonly encryption: DataEncryption | undefined
 }
 
@@ -51,7 +51,7 @@ export async function unlockFiles(
   return { files: { ...files, node, channel }, encryption }
 }
 
-/** PEM texts contain characters that are not hexadecimal. */
+/** Whether a key file is encrypted, and so hexadecimal. PEM texts contain characters that are not. */
 export const isEncryptedKey = (text: string): boolean => isHex(text.trim())
 
 function withReadableKey(

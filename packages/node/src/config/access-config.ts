@@ -67,7 +67,7 @@ const hasAny = (ini: IniFile, keys: readonly string[]): boolean =>
 
 const pathOf = (ini: IniFile, entry: IniEntry): string => configuredPath(ini, entry) ?? entry.value
 
-/** Files with such an entry have always started. */
+/** Whether an allowed origin is a pattern, which only causes a warning: files with such an entry have always started the node. */
 function isPattern({ value }: IniEntry): boolean {
   return parseOrigin(value) === undefined && URL.canParse(value) && new URL(value).origin === value
 }
@@ -99,7 +99,7 @@ function readTls(ini: IniFile): AccessConfig['tls'] {
   }
 }
 
-/** Half of the rules would leave the port open, so they are refused. */
+/** Reads the rights of clients from `[rpc]`. Incomplete rules would leave the port open, so they are refused. */
 function readRules(ini: IniFile): AccessRules | undefined {
   if (!hasAny(ini, RULE_KEYS)) return undefined
   const anonymous = readRights(ini, 'rpc.anonymous')
@@ -134,7 +134,7 @@ function readJwt(ini: IniFile): AccessRules['jwt'] {
   }
 }
 
-/** A value may have quotes and a comment, as a path may. */
+/** The value of an entry without quotes and without a comment, which it may have, as a path may. */
 function bareValueOf({ value }: IniEntry): string {
   const quoted = /^["'“‘](.*?)["'”’]\s*(?:[;#；].*)?$/.exec(value)
   return quoted?.[1] ?? value.replace(/\s+[;#；].*/, '')

@@ -14,7 +14,7 @@ export interface GroupConfig {
   readonly consensus: {
     readonly ttl: number
     readonly minBlockGenerationMs: number
-    /** `min_block_generation_time` has no value, so the load decides. */
+    /** Whether the load decides the time between blocks, because `min_block_generation_time` has no value. */
     readonly isPaceAutomatic?: boolean
     /** Longest time without a block in a group with the extension `ethereum`. 0: no limit. */
     readonly heartbeatMs?: number
@@ -68,7 +68,7 @@ export interface GroupConfig {
     readonly gossipPeers: number
     readonly memoryBytes: number
     readonly txsGossipPeersMax: number
-    /** `Infinity`: blocks without proof of their commit are never accepted. */
+    /** How long a block without proof of its commit waits before it is accepted. With `Infinity` it never is. */
     readonly undecidedWaitMs: number
     /** Whether `sync.undecided_wait` is set. It then also applies to a group with an extension. @default false */
     readonly isWaitExplicit?: boolean
@@ -160,7 +160,7 @@ const OF_SERVERS: readonly NoEffect[] = none('storage', EMBEDDED, {
 })
 
 /**
- * `rules` are those of the chain's format version and determine some defaults. Throws `CONFIG_SYNTAX` or
+ * Parses `group.N.ini`. `rules` are those of the chain's format version and determine some defaults. Throws `CONFIG_SYNTAX` or
  * `CONFIG_INVALID_VALUE`.
  */
 export function parseGroupConfig(
@@ -197,7 +197,7 @@ export function parseGroupConfig(
   return { ...config, requested: requestedIn(ini, config), warnings: configWarnings(ini, noEffect) }
 }
 
-/** The key changes the results of transactions, so this node would differ from its group. */
+/** Refuses `storage.enable_reconfirm_committee=true`. It changes the results of transactions, so this node would differ from its group. */
 function refuseReconfirming(ini: IniFile): void {
   const key = 'storage.enable_reconfirm_committee'
   const entry = ini.entry(key)
@@ -215,7 +215,7 @@ function requestedIn(
     'sync.snapshot_from': sync.snapshotFrom !== 0,
     'storage.archive': true,
     'storage.keep_blocks': true,
-    // Also `false` is a request: it keeps the group on the thread of the node.
+    // Here `false` is a request too: it keeps the group on the thread of the node.
     'tx_execute.own_thread': true,
   }
   return Object.entries(isOn).flatMap(([key, on]) =>
@@ -228,7 +228,7 @@ export function parseSdkAllowList(text: string, file: string): readonly NodeId[]
   return readSdkAllowList(parseIni(text, file))
 }
 
-/** An EC key has 128 digits and the digest of an RSA key 64. Longer text is an RSA key. */
+/** Matches the key of an SDK. An EC key has 128 digits and the digest of an RSA key 64. Longer text is an RSA key. */
 const SDK_KEY = /^(?:[0-9a-f]{64}|[0-9a-f]{128}|(?:[0-9a-f]{2}){128,2050})$/
 
 function readSdkAllowList(ini: IniFile): readonly NodeId[] {
@@ -271,7 +271,7 @@ function readConsensus(ini: IniFile, { savesTraffic }: VersionRules): GroupConfi
   }
 }
 
-/** More lanes would only wait for the one that merges the results. */
+/** The most lanes of a group. More would only wait for the one that merges the results. */
 const LANES_MAX = 16
 
 const REFUSALS = [
@@ -279,7 +279,7 @@ const REFUSALS = [
   ['tx_execute.refuse_indirect_administration', 'indirectAdministration'],
 ] as const
 
-/** Only `enable_parallel` exists in 2.x. 0 lanes means one per processor. */
+/** Reads `[tx_execute]`. Of its keys, only `enable_parallel` exists in 2.x. 0 lanes means one per processor. */
 function readExecution(ini: IniFile, cores: number | undefined): GroupConfig['execution'] {
   const isParallel = ini.boolean('tx_execute.enable_parallel', true)
   const configured = ini.integer('tx_execute.lanes', 0, { min: 0, max: LANES_MAX })
@@ -298,7 +298,7 @@ function readExecution(ini: IniFile, cores: number | undefined): GroupConfig['ex
   }
 }
 
-/** `cpp_members`, `undecided_wait`, in seconds, and the keys of snapshots exist only in this implementation. 0 disables them. */
+/** Reads `[sync]`. `cpp_members`, `undecided_wait`, in seconds, and the keys of snapshots exist only in this implementation. 0 disables them. */
 function readSync(ini: IniFile, { savesTraffic }: VersionRules): GroupConfig['sync'] {
   const hasCppMembers = ini.boolean('sync.cpp_members', true)
   return {

@@ -6,10 +6,10 @@ import type { GroupConfig } from './group-config.ts'
 export interface GroupSettings {
   readonly genesis: GenesisParameters
   readonly config: GroupConfig
-  /** Event subscriptions are configured in the genesis file (protocol/channel §1). */
+  /** The limits of event subscriptions, which are configured in the genesis file (protocol/channel §1). */
   readonly events: EventLimits
-  /** Content of `group.N.ini`, which is optional. */
+  /** The path of `group.N.ini`. The file is optional. */
   readonly settingsFile: string
-  /** `data/groupN`. */
+  /** The path of the group's data, `data/groupN`. */
   readonly dataFolder: string
 }

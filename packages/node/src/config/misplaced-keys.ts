@@ -16,10 +16,10 @@ import { refuseMisspeltProtections } from './misspelt-protections.ts'
 const PROXY = 'trusted_proxy.0'
 const KEYS = [...RULE_KEYS, 'tls_cert', 'tls_key', 'management', PROXY]
 const SPELLINGS = KEYS.map((right) => ({ right, letters: lettersOf(right) }))
-/** Up to this length, a name with two wrong letters is another word. */
+/** The length up to which a name with two wrong letters counts as another word, and not as a misspelling. */
 const SHORT = 8
 
-/** Call it before any key is read. Throws `CONFIG_SYNTAX`. */
+/** Throws `CONFIG_SYNTAX` for a key of access or TLS that the node would not read. Call it before any key is read. */
 export function refuseMisplacedKeys(ini: IniFile, kind: 'node' | 'group'): void {
   refuseMisspeltProtections(ini, kind)
   for (const entry of ini.unknown()) {
@@ -35,7 +35,7 @@ export function refuseMisplacedKeys(ini: IniFile, kind: 'node' | 'group'): void 
 }
 
 function remedyFor({ section, key, value }: IniEntry): string | undefined {
-  // Other programs use this word too.
+  // Other programs have a key `management` too, so only this node's values count.
   if (key === 'management' && !/^["']?(?:token|open)\b/i.test(value)) return undefined
   const [own, whole] = [lettersOf(key), lettersOf(section + key)]
   const [nearest] = SPELLINGS.map(({ right, letters }) => {
@@ -59,7 +59,7 @@ function remedyFor({ section, key, value }: IniEntry): string | undefined {
   return isAlike ? `remove it, or use one of these keys of [rpc]: ${KEYS.join(', ')}` : undefined
 }
 
-/** Other programs have other names for the same. */
+/** The name of a key in a form for comparison, because other programs have other names for the same setting. */
 function lettersOf(name: string): string {
   return name
     .normalize('NFKC')

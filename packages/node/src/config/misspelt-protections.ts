@@ -15,11 +15,11 @@ type FileKind = 'node' | 'group'
 
 interface Protection {
   readonly kind: FileKind
-  /** The name of its section, and then the name in older files of 2.x. */
+  /** The name of the protection's section, and then the name in older files of 2.x. */
   readonly sections: readonly [string, ...string[]]
-  /** Its keys. The name of a list ends with `.0`. */
+  /** The keys of the protection. The name of a list ends with `.0`. */
   readonly keys: readonly [string, ...string[]]
-  /** Whether an entry that the node does not read was meant for it. */
+  /** Whether an entry that the node does not read was meant for this protection. */
   isMeant(entry: IniEntry): boolean
 }
 
@@ -29,7 +29,7 @@ const CIPHER = 'cipher_data_key'
 /** A node id, or the public key of an SDK. */
 const PUBLIC_KEY = /[0-9a-f]{128}/i
 const IS_ON = /^["']?(?:true|1|yes|on)\b/i
-/** Up to this length, a name with two wrong letters is another word. */
+/** The length up to which a name with two wrong letters counts as another word, and not as a misspelling. */
 const SHORT = 8
 
 const PROTECTIONS: readonly Protection[] = [
@@ -81,11 +81,11 @@ function keyOfRpc(right: string): Protection {
   }
 }
 
-/** Call it before any key is read. Throws `CONFIG_SYNTAX`. */
+/** Throws `CONFIG_SYNTAX` for a misspelt or misplaced setting that protects the node. Call it before any key is read. */
 export function refuseMisspeltProtections(ini: IniFile, kind: FileKind): void {
   for (const entry of ini.unknown()) {
     const { section, key, value, line } = entry
-    // Such an entry asks for no protection.
+    // An entry that is empty, `false` or 0 asks for no protection.
     if (/^(?:false|0)?$/i.test(value)) continue
     if (PROTECTIONS.some((one) => one.kind === kind && isReadFor(one, entry))) continue
     const meant =

@@ -25,8 +25,8 @@ export interface NodeConfig {
     readonly channel: Endpoint
     readonly disableDynamicGroup: boolean
     /**
-     * Who may change groups and peers over HTTP: clients with the token in the node's folder, or every client. Older
-     * files without this setting mean the latter.
+     * Who may change groups and peers over HTTP: clients with the token in the node's folder, or every client. Older files without this
+     * setting allow every client.
      */
     readonly management?: 'token' | 'open' | undefined
     /** Which of Ethereum's methods are served in addition to `eth_…`. @default none */
@@ -105,7 +105,7 @@ export interface FlowConfig {
 const MANAGEMENT = ['token', 'open'] as const
 const PORT = { min: 1025, max: 65_535 }
 const POSITIVE = { min: 1, max: Number.MAX_SAFE_INTEGER }
-/** 0 means none. */
+/** The range of a setting that is a limit. 0 means no limit. */
 const LIMIT = { min: 0, max: Number.MAX_SAFE_INTEGER }
 const MEGABYTE = 1024 * 1024
 const BYTES_OF_MEGABIT = MEGABYTE / 8
@@ -135,7 +135,7 @@ const NO_EFFECT: readonly NoEffect[] = [
 ]
 
 /**
- * `hasGuomiKey`: whether the file `conf/gmnode.key` exists, which selects the suite of chains before 2.5. Throws
+ * Parses `config.ini`. `hasGuomiKey`: whether the file `conf/gmnode.key` exists, which selects the suite of chains before 2.5. Throws
  * `CONFIG_SYNTAX`, `CONFIG_INVALID_VALUE`, `CONFIG_MISSING_KEY` or `PROTOCOL_UNSUPPORTED_VERSION`.
  */
 export function parseNodeConfig(text: string, file: string, hasGuomiKey?: boolean): NodeConfig {
@@ -232,7 +232,7 @@ function readP2p(ini: IniFile): NodeConfig['p2p'] {
   }
 }
 
-/** `host:port`, `ip:port` or `[v6]:port`. */
+/** Reads an address of the form `host:port`, `ip:port` or `[v6]:port`. */
 function readEndpoint(ini: IniFile, entry: IniEntry): Endpoint {
   const [, v6, name, digits] = /^(?:\[([^\]]+)\]|([^:[\]]+)):(\d+)$/.exec(entry.value) ?? []
   const host = v6 ?? name
@@ -243,7 +243,7 @@ function readEndpoint(ini: IniFile, entry: IniEntry): Endpoint {
   return { host, port }
 }
 
-/** Reads only the lists, after a change. Throws `CONFIG_SYNTAX` or `CONFIG_INVALID_VALUE`. */
+/** Reads only the lists of allowed and denied nodes, after a change. Throws `CONFIG_SYNTAX` or `CONFIG_INVALID_VALUE`. */
 export function parseNodeLists(text: string, file: string): Pick<NodeConfig, 'allowed' | 'denied'> {
   const ini = parseIni(text, file)
   refuseMisspeltProtections(ini, 'node')

@@ -20,13 +20,13 @@ export interface StorageConfig {
   readonly keptBlocks?: number
   /** Whether the group writes the binary log of 2.x. @default false */
   readonly hasBinaryLog?: boolean
-  /** Whether an encrypted node may write that log, which is never encrypted. @default false */
+  /** Whether an encrypted node may write the binary log, which is never encrypted. @default false */
   readonly allowsPlainLog?: boolean
   /** Blocks before the latest whose state is kept; `Infinity` for all. @default 1024 */
   readonly historyBlocks?: number | undefined
-  /** Of the database inside the node. @default that of the present database, else `leveldb` */
+  /** The engine of the database inside the node. @default that of the present database, else `leveldb` */
   readonly engine?: 'leveldb' | 'rocksdb'
-  /** Absent for the database inside the node. */
+  /** The database server of the group. Absent for the database inside the node. */
   readonly database?: DatabaseConfig
 }
 
@@ -35,7 +35,7 @@ const MEGABYTES = { min: 1, max: Number.MAX_SAFE_INTEGER / MEGABYTE }
 const PORTS = { mysql: 3306, postgres: 5432, mongodb: 27_017 } as const
 const RETRIES_DEFAULT = 60
 
-/** RocksDB is the default in 2.x files and means an embedded store, as does `scalable`. */
+/** Reads `[storage]`. The type RocksDB is the default in 2.x files and means an embedded store, as does `scalable`. */
 export function readStorage(ini: IniFile): StorageConfig {
   const types = ['rocksdb', 'leveldb', 'mysql', 'postgres', 'mongodb', 'scalable'] as const
   const type = ini.oneOf('storage.type', 'rocksdb', types)
@@ -59,7 +59,7 @@ export function readStorage(ini: IniFile): StorageConfig {
   return { ...shared, database: readDatabase(ini, type) }
 }
 
-/** The history of state ends where the blocks of the database do. */
+/** Reads how many blocks, and how much history of state, a group keeps. The history ends where the blocks of the database do. */
 function readRetention(
   ini: IniFile,
   archive: string | undefined,
@@ -99,12 +99,12 @@ function readDatabase(ini: IniFile, system: DatabaseConfig['system']): DatabaseC
     password: readPassword(ini, ini.entry('storage.db_passwd')),
     ...readSecrets(ini),
     name: ini.required('storage.db_name', 'a database for this group of this node').value,
-    // As in 2.x.
+    // As in 2.x, a value of 1 or less means the default.
     startSeconds: retries <= 1 ? RETRIES_DEFAULT : retries,
   }
 }
 
-/** A relative file starts at the folder of `group.N.ini`. */
+/** Reads where the password and the TLS files of a database server are. A relative path starts at the folder of `group.N.ini`. */
 function readSecrets(
   ini: IniFile,
 ): Pick<DatabaseAddress, 'passwordFile' | 'passwordVariable' | 'tls'> {
@@ -135,7 +135,7 @@ function readSecrets(
   }
 }
 
-/** Encoded as in an URI. The value must not appear in an error. */
+/** Reads the password of the database, which is encoded as in a URI. The value must not appear in an error. */
 function readPassword(ini: IniFile, entry: IniEntry | undefined): string {
   try {
     return decodeURIComponent(entry?.value ?? '')

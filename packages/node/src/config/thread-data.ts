@@ -20,9 +20,9 @@ export interface GroupData extends LaneThreadData {
 /** What the thread of a group needs to open it. */
 export interface OwnThreadData {
   readonly settings: GroupSettings
-  /** The key of the node, or its address in a token. */
+  /** The key of the node, or its address in an HSM. */
   readonly keys: KeyPair | string
-  /** URL of the module of its own threads. */
+  /** URL of the module that the group's further threads run. */
   readonly entry: string
   readonly nodeRules: VersionRules
   readonly telemetry: NodeConfig['telemetry']
@@ -31,25 +31,25 @@ export interface OwnThreadData {
   readonly cores: number | undefined
 }
 
-/** The work after a block. */
+/** The role of a thread for the work after a block: writing the storage, or updating the index. */
 export type Stage =
   | { readonly role: 'storage' }
   | { readonly role: 'index'; readonly settings: GroupSettings }
 
-/** Only loads the module of parts. */
+/** The role of a thread that only loads the module of parts. */
 export interface Probe {
   readonly role: 'probe'
   readonly parts: string
 }
 
-/** Verifies hidden payments ahead of their block. */
+/** The data of a thread that verifies hidden payments ahead of their block. */
 interface ProofData {
   readonly role: 'proofs'
   readonly verdicts: SharedArrayBuffer
 }
 
 type Role =
-  /** A lane, or the thread of long calls. Programs pass its data to `createThreadLanes`, so it has no tag. */
+  /** The role of a lane, or of the thread of long calls. Programs pass its data to `createThreadLanes`, so it has no tag. */
   | { readonly role?: undefined }
   | { readonly role: 'job'; readonly job: DataJob }
   | { readonly role: 'group'; readonly group: GroupThreadData; readonly own: OwnThreadData }

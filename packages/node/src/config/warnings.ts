@@ -6,7 +6,7 @@ import { type IniEntry, type IniFile, nameOf } from '@bcos-ts/protocol/internal/
 export interface NoEffect {
   readonly key: string
   readonly reason: string
-  /** Values in generated files, which need no warning. */
+  /** The value of this key in generated files, which needs no warning. */
   readonly usual?: string
 }
 

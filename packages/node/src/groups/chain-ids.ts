@@ -14,7 +14,7 @@ export function groupWithSameChainId(
     try {
       return voted === undefined ? registry.read(id).genesis.ethereum?.chainId : Number(voted)
     } catch (error) {
-      // That group reports its damaged file when it starts.
+      // The other group reports its damaged file when it starts.
       if (isBcosError(error)) return undefined
       throw error
     }

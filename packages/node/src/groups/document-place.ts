@@ -4,7 +4,7 @@ import type { DocumentPlace } from '@bcos-ts/documents/internal'
 import type { GroupSettings } from '../config/group-settings.ts'
 import type { GroupComponents } from './group-components.ts'
 
-/** The key is with the other keys of the node, so that a copy of the data alone shows nothing. */
+/** Where a group keeps its documents and their key. The key is with the other keys of the node, so that a copy of the data alone shows nothing. */
 export function documentPlaceOf(
   { genesis, settingsFile, dataFolder }: GroupSettings,
   { suite, encryption }: Pick<GroupComponents, 'suite' | 'encryption'>,

@@ -93,7 +93,7 @@ export class FileGroupRegistry implements GroupRegistry {
     replaceFile(paths.status, status)
   }
 
-  /** The group gets no owner, because the key of another group's owner may have been replaced since. */
+  /** Writes the files of a new group. It gets no owner, because the key of another group's owner may have been replaced since. */
   async create(group: NewGroup, hasSafeRules = false): Promise<void> {
     const { genesis, settings } = this.#paths(group.groupId)
     const text = genesisText({ ...group, consensus: 'pbft' })

@@ -3,7 +3,10 @@ import { dirname, join } from 'node:path'
 import type { GroupService } from '@bcos-ts/protocol/ports'
 import type { GroupSettings } from '../config/group-settings.ts'
 
-/** A file beside the settings decides it, so that an agent or an operator needs no restart. */
+/**
+ * Lets a group serve reads of its past after its node has left it. A file beside the settings decides that, so that an agent or an operator
+ * needs no restart.
+ */
 export function allowFormerMemberReads<T extends GroupService>(
   group: T,
   { settingsFile }: GroupSettings,

@@ -9,7 +9,7 @@ import type { GroupParts } from '../parts/group-parts.ts'
 import type { LoadedParts } from '../parts/load-parts.ts'
 import type { ReplaceableParts } from '../parts/replaceable-parts.ts'
 
-/** Shared by all groups of a node. */
+/** The components that all groups of a node share. */
 export interface GroupComponents extends ReplaceableParts {
   /** Custom parts, from `loadParts`. `contracts` must then be those of `contractsOfParts`. */
   readonly parts?: LoadedParts | undefined

@@ -70,7 +70,7 @@ const STOPPING: Refusal = [GroupCode.stopping, 'Group N is stopping']
 const ALREADY_DELETED: Refusal = [GroupCode.deleted, 'Group N has already been deleted']
 const NOT_DELETED: Refusal = [GroupCode.notDeleted, 'Group N has not been deleted']
 
-/** Operations without an entry are permitted. */
+/** The refusal of each operation in each state of a group. Operations without an entry are permitted. */
 const REFUSALS: Readonly<Record<GroupOperation, Partial<Record<GroupState, Refusal>>>> = {
   start: {
     INEXISTENT: [GroupCode.genesisMissing, 'Genesis config file for group N not found'],

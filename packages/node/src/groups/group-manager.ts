@@ -43,7 +43,7 @@ import { isTakenOver, outageOf, whyNotReady } from './outage.ts'
 export interface ManagedGroup extends Group {
   /** The pending transactions of a group on another thread. */
   readonly handOver?: () => Promise<readonly Transaction[]>
-  /** Gives them to the pool on that thread, after the group has opened again. */
+  /** Gives the transactions of `handOver` to the pool on the group's thread, after the group has opened again. */
   readonly takeOver?: (transactions: readonly Transaction[], from: NodeId) => void
 }
 
@@ -58,7 +58,7 @@ export interface GroupManagerInit {
   readonly timers?: Timers
   /** Measures the time between the failures of a group. @default monotonicClock */
   readonly clock?: Clock
-  /** A group that was paused cannot continue. */
+  /** Called when a group that was paused cannot continue. */
   readonly onFailure?: (error: Error) => void
   readonly logger: Logger
 }
@@ -72,14 +72,14 @@ interface RunningGroup {
 interface PausedGroup {
   readonly groupId: number
   readonly settings: GroupSettings
-  /** Its pending transactions when it was closed. */
+  /** The pending transactions of the group when it was closed. */
   readonly transactions: readonly Transaction[]
 }
 
 const POLL_MS = 2000
-/** A group that fails repeatedly waits longer each time, up to four minutes. */
+/** How often the wait of a group that fails repeatedly doubles, up to four minutes. */
 const DOUBLINGS_MAX = 7
-/** Failures with a longer time between them are not counted together. */
+/** The time between two failures of a group after which they are not counted together. */
 const CALM_MS = 600_000
 
 /**
@@ -138,7 +138,7 @@ export class GroupManager implements GroupManagement, Startable {
     }
   }
 
-  /** Groups keep their status and start again with the node. */
+  /** Stops all groups. They keep their status and start again with the node. */
   async stop(): Promise<void> {
     this.#isOpen = false
     for (const cancel of this.#waiting.values()) cancel()
@@ -157,9 +157,8 @@ export class GroupManager implements GroupManagement, Startable {
   }
 
   /**
-   * A group has failed. Usually the node cannot continue. When its disk is full or read-only, or its database server
-   * does not answer, the group's data are intact. The group opens again, with its pending transactions, as soon as they
-   * can be written.
+   * Handles the failure of a group. Usually the node cannot continue. When its disk is full or read-only, or its database server does not
+   * answer, the group's data are intact. The group opens again, with its pending transactions, as soon as they can be written.
    */
   fail(settings: GroupSettings, error: Error): void {
     const { groupId } = settings.genesis
@@ -181,7 +180,7 @@ export class GroupManager implements GroupManagement, Startable {
     this.#wait({ groupId, settings, transactions: [] })
   }
 
-  /** The failure of a group on its own thread does not affect the node. */
+  /** Opens a failed group again after a wait. The failure of a group on its own thread does not affect the node. */
   #openLater(settings: GroupSettings, error: Error): void {
     const { groupId } = settings.genesis
     if (!this.#isOpen || this.#waiting.has(groupId)) return
@@ -231,7 +230,7 @@ export class GroupManager implements GroupManagement, Startable {
     let { transactions } = paused
     await this.#inTurn(groupId, async () => {
       this.#waiting.delete(groupId)
-      // An operator may have stopped it in the meantime.
+      // An operator may have stopped the group in the meantime.
       if (this.#init.registry.status(groupId) !== 'RUNNING') return successOf('stop', groupId)
       this.#reopening.add(groupId)
       try {
@@ -239,7 +238,7 @@ export class GroupManager implements GroupManagement, Startable {
         if (group !== undefined) {
           transactions = (await group.handOver?.()) ?? group.pool.pending()
           await this.#close(groupId)
-          // Its last writes may have failed meanwhile, which says nothing about the group that opens now.
+          // The last writes of the closed group may have failed meanwhile, which says nothing about the group that opens now.
           this.#waiting.get(groupId)?.()
           this.#waiting.delete(groupId)
           this.#log.info('The paused group is closed, and opens again', { groupID: groupId })
@@ -400,7 +399,7 @@ export class GroupManager implements GroupManagement, Startable {
     }
   }
 
-  /** A failure is returned to the caller and logged. */
+  /** Runs an operation and logs its result. A failure is returned to the caller and logged. */
   async #reported(
     groupId: number,
     operate: () => Promise<ManagementResult>,

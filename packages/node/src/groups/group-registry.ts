@@ -18,6 +18,6 @@ export interface GroupRegistry {
    * the genesis of the first group has it, or if the caller has found it in the state of a running group.
    */
   create(group: NewGroup, hasSafeRules?: boolean): Promise<void>
-  /** Throws the errors of configuration files: `CONFIG_UNREADABLE`, `CONFIG_SYNTAX`, `CONFIG_INVALID_VALUE`. */
+  /** Reads the settings of a group. Throws the errors of configuration files: `CONFIG_UNREADABLE`, `CONFIG_SYNTAX`, `CONFIG_INVALID_VALUE`. */
   read(groupId: number): GroupSettings
 }

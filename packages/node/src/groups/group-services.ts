@@ -52,7 +52,7 @@ interface PoolDependencies
     Pick<Execution, 'chain' | 'executor'>,
     Pick<OpenStorage, 'prefetcher'>,
     Required<Pick<TxPoolComponents, 'admission'>> {
-  /** A function, because the synchronisation is created after the pool. */
+  /** Returns the synchronisation. It is a function, because the synchronisation is created after the pool. */
   readonly sync: () => Synchronizer
 }
 

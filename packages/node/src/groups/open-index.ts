@@ -29,7 +29,7 @@ export function openIndex(
   const logger = components.logger.child('INDEX')
   const execution = { suite, genesis, ...contracts, virtualMachine, evm: config.execution.evm }
   const isWithoutPlan = config.execution.isWithoutPlan === true
-  // The history of state is in the folder, so another machine that takes over the database has none.
+  // The history of state is in the data folder, so another machine that takes over the database has none.
   const replay: ChainSourceInit['replay'] = config.storage.database && {
     path: `${indexOf(dataFolder)}.replay`,
     sizeMax: config.storage.historyBlocks === 0 ? 0 : (config.index?.replayMax ?? 0),

@@ -42,22 +42,22 @@ import type { GroupComponents } from './group-components.ts'
 import { stageOf } from './group-threads.ts'
 
 export interface OpenStorage {
-  /** Started before the storage. */
+  /** The lock of the storage, as parts that are started before it. */
   readonly lock: readonly Startable[]
   readonly storage: StorageWithHistory
   /** The rows as the database has them, without cache and archive. */
   readonly database: Pick<EngineStorage, 'select' | 'openBlock'>
   readonly votes: VoteStore & Startable
-  /** The highest block that it ever had, after its start; `undefined` for a new one. */
+  /** The highest block that the storage ever had, or `undefined` for a new one. Call it after the start. */
   readonly readKnownBlock: () => number | undefined
   readonly assertNotMoved: () => Promise<void>
   readonly rowsOf: NonNullable<GroupService['rowsOf']>
   readonly prefetcher?: RowPrefetcher | undefined
-  /** Of a storage where a read costs a round trip. */
+  /** The counts of the cache, for a storage where a read costs a round trip. */
   readonly counts?: (() => CacheCounts) | undefined
 }
 
-/** Nothing is started yet. */
+/** Creates the storage of a group with its layers, without starting anything. */
 export function openStorage(
   settings: GroupSettings,
   parts: GroupParts,
@@ -119,10 +119,13 @@ export function openStorage(
   return { ...shared, storage: withCells(logged(storage), cellsOf(storage)), prefetcher, counts }
 }
 
-/** Blocks in one batch. When they are full, their nonces are a few megabytes. */
+/** The number of blocks whose nonces are read in one batch. When they are full, their nonces are a few megabytes. */
 const NONCE_BLOCKS = 32
 
-/** A new pool reads the nonces of a thousand blocks. One by one, that holds up the node for as many round trips. */
+/**
+ * Reads the nonces of the last thousand blocks in batches, because a new pool needs them. One by one, that holds up the node for as many
+ * round trips.
+ */
 export function prefetchNonces(prefetcher: RowPrefetcher, height: number): void {
   const table = SystemTableName.blockToNonces
   for (let from = Math.max(0, height - BLOCK_LIMIT_WINDOW); from <= height; from += NONCE_BLOCKS) {

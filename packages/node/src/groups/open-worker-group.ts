@@ -13,14 +13,13 @@ import type { GroupComponents } from './group-components.ts'
 import type { ManagedGroup } from './group-manager.ts'
 import { backupsInThreads, threadProgramOf } from './group-threads.ts'
 
-/** Threads that mostly wait need no cores, but each needs memory. */
+/** The limit of threads for groups that mostly wait, for an HSM or a database server. Such threads need no cores, but each needs memory. */
 const WAITING_THREADS_MAX = 8
 const KEY_OUTSIDE = 'the key of the node is outside of its process'
 
 /**
- * Whether a group runs on its own thread. Without `tx_execute.own_thread` it does if the node gives threads (`max`), one
- * is free, and its parts allow it. A group that waits for a token or a database server needs no free core for that. The log
- * says why not.
+ * Whether a group runs on its own thread. Without `tx_execute.own_thread` it does if the node gives threads (`max`), one is free, and its
+ * parts allow it. A group that waits for an HSM or a database server needs no free core for that. The log says why not.
  */
 export function getsThread(
   settings: GroupSettings,
@@ -112,7 +111,7 @@ export async function openWorkerGroup(
   return allowFormerMemberReads(group, settings)
 }
 
-/** A thread can open a key in a token, but not call the signer of a program. */
+/** The node's key in a form that a thread can get, if there is one. A thread can open a key in an HSM, but not call the signer of a program. */
 function keysOf({ keys }: GroupComponents): KeyPair | string | undefined {
   if (keys.token !== undefined) return keys.token.address
   try {

@@ -10,10 +10,13 @@ import type { GroupSettings } from '../config/group-settings.ts'
 import { inspectDatabase } from '../parts/database-storage.ts'
 import type { GroupContext } from './group-components.ts'
 
-/** Longer than the time for which a write is repeated. */
+/** How long a group with a database server may take to stop. It is longer than the time for which a write is repeated. */
 const STOP_MS = 20_000
 
-/** A group must close in order to open again. The lease of a database keeps out the writes that it leaves behind. */
+/**
+ * The time limit for stopping a group with a database server, which must close in order to open again. The lease of the database keeps out
+ * the writes that the group leaves behind.
+ */
 export function stopLimitOf({ settings, components }: GroupContext): GroupInit['stopLimit'] {
   const { timers, logger } = components
   const onOverdue = (part: string): void =>
@@ -21,7 +24,7 @@ export function stopLimitOf({ settings, components }: GroupContext): GroupInit['
   return settings.config.storage.database && { ms: STOP_MS, timers, onOverdue }
 }
 
-/** The code of such a reason in an error or its causes. */
+/** The code of a temporary outage, such as a full disk, in an error or its causes. */
 export function outageOf(error: unknown): string | undefined {
   for (let one = error; one instanceof Error; one = one.cause) {
     if (isBcosError(one, 'STORAGE_UNAVAILABLE')) return one.code

@@ -53,8 +53,8 @@ function pbftOptions({ consensus: config, sync }: GroupConfig): Partial<PbftOpti
 }
 
 /**
- * The secret key in the text form that C++ nodes use. Proofs have the form of recorded chains, which is also shorter.
- * Both forms are accepted.
+ * The VRF prover of rPBFT. It uses the secret key in the text form that C++ nodes use. Proofs have the form of recorded chains, which is
+ * also shorter. Both forms are accepted.
  */
 function proverOf(keys: KeyPair, random: RandomSource, file: string): VrfProver {
   if (keys.token !== undefined) {

@@ -23,7 +23,7 @@ export function kindOf({ system }: DatabaseConfig): ServerKind {
   return system === 'mongodb' ? mongoKind() : sqlKind(system)
 }
 
-/** The tables for reporting tools on that server. */
+/** The tables for reporting tools on the database server of a group. */
 export function reportsIn(database: DatabaseConfig): ReportDatabase {
   const { system } = database
   const address = addressOf(database)

@@ -22,14 +22,14 @@ import type { GroupSettings } from '../config/group-settings.ts'
 export interface EngineHost extends PbftHost {
   readonly chainId: number
   readonly random: RandomSource
-  /** The operator has given up the votes that this node has lost, so the engine must not wait because of them. */
+  /** Whether the operator has given up the votes that this node has lost, so that the engine must not wait because of them. */
   readonly abandonsLostVotes?: boolean
 }
 
 /** A kind of consensus. */
 export interface EnginePart {
   /**
-   * Small letters, digits and hyphens. The engine runs the groups whose genesis file has this name as
+   * The name of the engine: small letters, digits and hyphens. The engine runs the groups whose genesis file has this name as
    * `consensus.engine`. With the name `pbft`, `rpbft` or `raft` it replaces that built-in engine.
    */
   readonly name: string
@@ -38,11 +38,11 @@ export interface EnginePart {
    * @default false
    */
   readonly signsBlocks?: boolean
-  /** Called for each group that opens. `checkSyncedBlock` of the result judges every downloaded block. */
+  /** Creates the engine for each group that opens. `checkSyncedBlock` of the result judges every downloaded block. */
   create(host: EngineHost, settings: GroupSettings): Omit<ConsensusEngine, 'type' | 'name'>
 }
 
-/** Every part is optional. */
+/** The parts that a module brings to a node. Every part is optional. */
 export interface Parts {
   /** Replaces the embedded database. Groups with `storage.type=mysql` or `postgres` keep their server. */
   readonly storage?: StorageEngine | undefined

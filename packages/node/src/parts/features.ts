@@ -13,7 +13,7 @@ import {
 } from '../errors.ts'
 import type { GroupParts } from './group-parts.ts'
 
-/** Returns the reason when the parts do not meet it. */
+/** A condition of a feature. Returns the reason when the parts of a group do not meet it. */
 type Need = (parts: GroupParts) => string | undefined
 
 const ON_SERVER = 'the data of the group are in a database server'
@@ -90,7 +90,7 @@ export function whyNot(feature: Feature, parts: GroupParts): string | undefined 
   return NEEDS[feature].map((need) => need(parts)).find((reason) => reason !== undefined)
 }
 
-/** The same for a feature that is on by default. */
+/** Why a feature that is on by default is off for a group; `undefined` when it is on. */
 export function whyOff(
   feature: Feature,
   parts: GroupParts,
@@ -102,7 +102,7 @@ export function whyOff(
   return `${ON_SERVER}, where each lane needs a connection; set the key to use lanes`
 }
 
-/** Throws `NODE_FEATURE_NOT_OFFERED`, or the older code of that feature. */
+/** Throws `NODE_FEATURE_NOT_OFFERED`, or the older code of that feature, when the parts of a group do not allow it. */
 export function assertOffered(
   feature: Feature,
   parts: GroupParts,
@@ -117,7 +117,10 @@ export function assertOffered(
   throw new FeatureNotOfferedError(settingsFile, { feature, reason, remedy })
 }
 
-/** The binary log has whole blocks, and Data-Stash reads it only unencrypted. Throws `NODE_FEATURE_NOT_OFFERED`. */
+/**
+ * Throws `NODE_FEATURE_NOT_OFFERED` if an encrypted group would write the binary log without permission. That log has whole blocks, and
+ * Data-Stash reads it only unencrypted.
+ */
 export function assertNoPlainLog({ config: { storage }, settingsFile }: GroupSettings): void {
   if (storage.hasBinaryLog !== true || storage.allowsPlainLog === true) return
   throw new FeatureNotOfferedError(settingsFile, {
@@ -129,7 +132,7 @@ export function assertNoPlainLog({ config: { storage }, settingsFile }: GroupSet
 }
 
 /**
- * Call it before a group opens. A feature that its file switches on and its parts lack is an error. One that is only on
+ * Checks the features of a group before it opens. A feature that its file switches on and its parts lack is an error. One that is only on
  * by default is named in the log.
  */
 export function checkFeatures(
@@ -154,7 +157,7 @@ export function checkFeatures(
     const reason = isOn ? whyOff(feature, parts, settings) : undefined
     if (reason === undefined) continue
     const isRequested = requested.includes(key) || feature === 'call threads'
-    // Parts as functions have always meant one thread.
+    // Parts that are given as functions have always meant one thread, so they cause no error.
     if (isRequested && parts.functions.length === 0) {
       throw new FeatureNotOfferedError(settings.settingsFile, {
         feature,

@@ -11,13 +11,13 @@ import type { NodeId } from '@bcos-ts/protocol'
 const fileOf = (conf: string, nodeId: NodeId): string =>
   join(conf, `first-id-of-${nodeId.slice(0, 16)}`)
 
-/** `conf` is the folder with the files of the groups. */
+/** The first id that this node had. `conf` is the folder with the files of the groups. */
 export function firstNodeId(conf: string, nodeId: NodeId): NodeId {
   const file = fileOf(conf, nodeId)
   return existsSync(file) ? readFileSync(file, 'utf8').trim() : nodeId
 }
 
-/** Call it before the node gets its next key. It can be repeated. */
+/** Records the node's first id under its next id. Call it before the node gets its next key. It can be repeated. */
 export function passFirstNodeId(conf: string, from: NodeId, to: NodeId): void {
   replaceFile(fileOf(conf, to), `${firstNodeId(conf, from)}\n`)
 }

@@ -27,7 +27,7 @@ export interface GivenParts extends ReplaceableParts {
 /** The parts of one group. */
 export interface GroupParts {
   readonly storage: StorageEngine
-  /** `folder`: an engine of the node or of a module, which gets a folder. */
+  /** Where the storage comes from. `folder`: an engine of the node or of a module, which gets a folder. */
   readonly storageKind: 'folder' | 'server' | 'function'
   readonly engine: EnginePart
   readonly virtualMachine: Parts['virtualMachine']

@@ -38,7 +38,7 @@ export async function loadParts(module: string | URL): Promise<LoadedParts> {
   return { ...parts, module: url.href }
 }
 
-/** The timer also keeps the process alive, which would otherwise end without a word. */
+/** Imports a module of parts within a time limit. The timer also keeps the process alive, which would otherwise end without a word. */
 async function importParts({ href }: URL): Promise<Parts | undefined> {
   let timer: NodeJS.Timeout | undefined
   const late = new Promise<never>((_, reject) => {
@@ -65,8 +65,9 @@ async function importParts({ href }: URL): Promise<Parts | undefined> {
 type CompiledExports = Parts & { readonly default?: CompiledExports; readonly __esModule?: boolean }
 
 /**
- * Node.js takes all of `module.exports` for the default export of CommonJS, while compilers put `export default` into
- * its member `default`. A module that exports this again can add a level, and some let the member refer to its object.
+ * The real default export of a module. Node.js takes all of `module.exports` for the default export of CommonJS, while compilers put
+ * `export default` into its member `default`. A module that exports this again can add a level, and some let the member refer to its
+ * object.
  */
 function unwrapDefault(exported: CompiledExports | undefined): Parts | undefined {
   if (!isObject(exported)) return exported
@@ -129,7 +130,7 @@ export async function checkAtStart(
   if (parts !== undefined) await assertOnThreads(parts)
 }
 
-/** For messages. */
+/** The name of a module of parts in messages. */
 export function nameOfModule(href: string): string {
   return href.startsWith('file:') ? fileURLToPath(href) : 'the module of parts'
 }

@@ -10,7 +10,7 @@ import type { ConsensusEngine, TableStorage, VirtualMachine } from '@bcos-ts/pro
 import type { GroupSettings } from '../config/group-settings.ts'
 import type { EngineHost } from './define-parts.ts'
 
-/** Each function is called once per opened group. By default the parts of `bcos-ts start` are used. */
+/** Functions that replace parts of a group. Each is called once per opened group. By default the parts of `bcos-ts start` are used. */
 export interface ReplaceableParts {
   /**
    * Storage of the group's rows, without lanes, snapshots, archive or encryption.

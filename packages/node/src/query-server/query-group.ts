@@ -103,7 +103,7 @@ export class QueryGroup implements GroupService, Startable {
       virtualMachine,
       evm: this.#settings.config.execution.evm,
     })
-    // A thread could not read the snapshot of this view.
+    // Calls run without threads, because a thread could not read the snapshot of this view.
     const { callTimeLimitMs: limitMs, callMemoryMiB: memoryMiB } = config.execution
     this.#calls = openCalls(
       { limitMs, memoryMiB },

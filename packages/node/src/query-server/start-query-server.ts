@@ -27,7 +27,7 @@ import { partsOfNode } from '../parts/load-parts.ts'
 import { portAccess } from '../port-access.ts'
 import { QueryGroup } from './query-group.ts'
 
-/** Between two looks for a new block. */
+/** The time between two looks for a new block. */
 const REFRESH_MS = 250
 
 /** The node whose databases are read, and the address for clients. */
@@ -35,7 +35,7 @@ export interface QueryServerInit {
   /** `config.ini` of the node. Only `conf/group.N.genesis` and `conf/group.N.ini` are needed beside it. */
   readonly configFile: string
   readonly host: string
-  /** 0 selects a free one. */
+  /** The port for clients. 0 selects a free one. */
   readonly port: number
   readonly logger?: Logger
 }
@@ -48,7 +48,7 @@ export interface QueryServer {
   stop(): Promise<void>
 }
 
-/** Throws `NODE_NOTHING_TO_SERVE` when no group of the node uses a database server. */
+/** Starts a server for queries on the databases of a node. Throws `NODE_NOTHING_TO_SERVE` when no group of the node uses a database server. */
 export async function startQueryServer(init: QueryServerInit): Promise<QueryServer> {
   const { configFile, host, port, logger = silentLogger } = init
   const { folder, config, registry } = readNodeFolder(configFile)

@@ -52,7 +52,7 @@ async function open(
       return serveDataJob(data.job, { ...place, rules }, (at) => storage.openReader!(at), suite)
     }
     case 'group': {
-      // Lanes do not need the parts of a whole group.
+      // Imported only here, because lanes do not need the parts of a whole group.
       const { serveOwnThread } = await import('./serve-own-thread.ts')
       const contracts = chainContracts(suites, custom, new URL(data.own.entry))
       return serveOwnThread({ ...data.group, ...data.own, dataKey, suite, parts, contracts }, owner)

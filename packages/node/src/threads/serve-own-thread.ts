@@ -69,7 +69,7 @@ async function open(init: OwnThreadInit, host: GroupHost): Promise<OpenedGroup> 
     rules: init.nodeRules,
     signatures,
   }
-  // The thread of the node has checked its switches.
+  // Both are on here, because the thread of the node has already checked the switches for these methods.
   const ethereum = { hasDebug: true, hasTxpool: true }
   return {
     group,

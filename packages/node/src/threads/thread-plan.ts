@@ -6,12 +6,12 @@ import { existsSync, readdirSync } from 'node:fs'
 import { basename, dirname, join } from 'node:path'
 import { plannedCores } from '@bcos-ts/common/internal/threads'
 
-/** With fewer cores, the messages between threads cost more than a group gains. */
+/** The fewest cores with which groups get their own threads by default. With fewer, the messages between threads cost more than a group gains. */
 const PIPELINE_CORES = 4
-/** A busy group uses about two cores. */
+/** The cores to plan for each group: a busy one uses about two. */
 const CORES_A_GROUP = 2
 const GROUP_THREADS_MAX = 8
-/** A node keeps one helper thread, because the others of its machine are often idle. */
+/** The fewest cores that a node takes as its share. It keeps one helper thread, because the other nodes of its machine are often idle. */
 const SHARE_MIN = 2
 const NODE_FOLDER = /^node\d+$/
 
