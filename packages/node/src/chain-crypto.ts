@@ -38,15 +38,15 @@ export interface ChainContracts {
    */
   readonly laneEntry?: URL
   /** The custom contracts among `native`. */
-  readonly extensions?: readonly NativeContract[]
+  readonly custom?: readonly NativeContract[]
   /** The verifier of the hidden payments of `native`. Without it, each proof is verified alone when it is executed. */
   readonly proofs?: ProofVerifier
 }
 
-/** The program of all threads of a node. It imports the module of parts. A bundle lacks it. */
+/** The program that all threads of a node run. It imports the module of parts. It is `undefined` in a bundle, which lacks it. */
 const THREAD_ENTRY = findProgram(() => new URL('./threads/thread.js', import.meta.url))
 
-/** That program, for a feature that cannot do without it. Throws `NODE_FEATURE_NOT_OFFERED` in a bundle. */
+/** The program of a node's threads, for a feature that cannot do without it. Throws `NODE_FEATURE_NOT_OFFERED` in a bundle. */
 export function threadEntry(feature: string): URL {
   if (THREAD_ENTRY !== undefined) return THREAD_ENTRY
   throw new FeatureNotOfferedError('@bcos-ts/node', {
@@ -67,23 +67,23 @@ export function contractsOfParts(
 /** The contracts of a 2.9 chain, and custom ones at 0x5001 to 0xffff. */
 export function chainContracts(
   suites: NodeSuites,
-  extensions: readonly NativeContract[] = [],
-  laneEntry: URL | undefined = extensions.length === 0 ? THREAD_ENTRY : undefined,
+  custom: readonly NativeContract[] = [],
+  laneEntry: URL | undefined = custom.length === 0 ? THREAD_ENTRY : undefined,
 ): ChainContracts {
-  return { ...threadContracts(suites, extensions), ...(laneEntry !== undefined && { laneEntry }) }
+  return { ...threadContracts(suites, custom), ...(laneEntry !== undefined && { laneEntry }) }
 }
 
 /** The contracts of one thread. A lane passes the `verdicts` of its group, so that it verifies no proof again. */
 export function threadContracts(
   suites: NodeSuites,
-  extensions: readonly NativeContract[],
+  custom: readonly NativeContract[],
   verdicts?: SharedArrayBuffer,
 ): ChainContracts {
   const hidden = createHiddenTransferVerifier(verdicts)
   return {
-    native: createNativeContracts({ builtIn: builtInOf(suites, hidden), extensions }),
+    native: createNativeContracts({ builtIn: builtInOf(suites, hidden), extensions: custom }),
     ethereum: ethereumContracts(ethereumCrypto(suites)),
-    extensions,
+    custom,
     proofs: { ...hidden, claimReader: (suite) => hiddenClaimReader(hidden, suite) },
   }
 }
@@ -113,7 +113,7 @@ export function stateHashOf(
   return hashesStateWithSha256 && suite.name === 'standard' ? sha256 : suite.hash
 }
 
-/** Ethereum's contracts use Ethereum's cryptography on guomi chains too (protocol/cryptography §2). */
+/** The cryptography of Ethereum's precompiled contracts, which is Ethereum's own on guomi chains too (protocol/cryptography §2). */
 function ethereumCrypto(suites: NodeSuites): EthereumCrypto {
   const bn254 = createBn254Contracts()
   return {

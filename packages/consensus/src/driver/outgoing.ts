@@ -8,8 +8,8 @@ import { P2pModule, protocolIdOf } from '@bcos-ts/protocol/ports'
 import type { Committee } from '../committee.ts'
 import { encodeEnvelope } from '../pbft/codec.ts'
 import { type Envelope, PbftPacketType } from '../pbft/messages.ts'
-import type { Passage, Spreading } from './extension.ts'
 import type { PbftHost, PbftOptions } from './host.ts'
+import type { Passage, Spreading } from './variant.ts'
 
 /** Number of forwarded messages to remember, for all targets together. */
 const REMEMBERED_MAX = 16_384
@@ -78,7 +78,7 @@ export class Outgoing implements Spreading {
     this.#host.network.multicast(fresh, { protocolId: this.protocolId, packetType, payload })
   }
 
-  /** PBFT has no other messages. */
+  /** Does nothing, because plain PBFT has no further types of messages. */
   hear(): void {}
 
   stop(): void {}

@@ -20,7 +20,6 @@ import { deadlineMs, viewDeadlineMs } from '../pbft/timing.ts'
 import { createSyncedBlocks, type SyncedBlocks } from '../synced-blocks/synced-blocks.ts'
 import { AnswerBudget } from './answer-budget.ts'
 import { headEvent, stateAtRest, viewChain } from './chain-view.ts'
-import type { PbftExtension, Spreading } from './extension.ts'
 import { PBFT_DEFAULTS, type PbftHost, type PbftOptions } from './host.ts'
 import { Inbox, type Incoming } from './inbox.ts'
 import { readPacket } from './incoming.ts'
@@ -33,20 +32,21 @@ import type { BuiltInEngine, Standing } from './standing.ts'
 import { noteActivity, statusOf } from './status.ts'
 import { SyncView } from './sync-view.ts'
 import { answerRequest } from './transactions.ts'
+import type { PbftVariant, Spreading } from './variant.ts'
 import { newestRecord } from './vote-record.ts'
 import { WorkLoop } from './work-loop.ts'
 
 /** Interval at which a synchronising leader checks whether it may seal. */
 const SYNC_POLL_MS = 200
 
-/** The node around the pure protocol, and changes to that protocol. */
+/** What a PBFT driver needs: the node around the pure protocol, and changes to that protocol. */
 export interface PbftDriverInit {
   readonly host: PbftHost
   readonly options?: Partial<PbftOptions>
   /** Replaces the protocol by another of the same shape. For tests that insert faults. */
   readonly step?: typeof pbftStep
-  /** Protocol parts beyond PBFT. */
-  readonly extension?: PbftExtension
+  /** The parts that a variant of PBFT, such as rPBFT, adds to the protocol. */
+  readonly variant?: PbftVariant
 }
 
 /**
@@ -59,7 +59,7 @@ export class PbftDriver implements BuiltInEngine {
   readonly #options: PbftOptions
   readonly #step: typeof pbftStep
   readonly #outgoing: Spreading
-  readonly #extension: PbftExtension | undefined
+  readonly #variant: PbftVariant | undefined
   readonly #logger: Logger
   readonly #reportCppSealers: (state: PbftState) => void
   readonly #inbox = new Inbox()
@@ -90,7 +90,7 @@ export class PbftDriver implements BuiltInEngine {
     this.#attendance = new Attendance(this.#clock)
     this.#answers = new AnswerBudget(this.#clock)
     const plain = new Outgoing(init.host, this.#options)
-    this.#extension = init.extension
+    this.#variant = init.variant
     this.#loop = new WorkLoop({
       clock: this.#clock,
       timers: init.host.timers,
@@ -102,13 +102,13 @@ export class PbftDriver implements BuiltInEngine {
       },
       onFailure: (error) => this.#fail(error),
     })
-    this.type = init.extension?.type ?? 'pbft'
-    this.#outgoing = init.extension?.spreading(plain, (id) => this.isBcosTsPeer(id)) ?? plain
+    this.type = init.variant?.type ?? 'pbft'
+    this.#outgoing = init.variant?.spreading(plain, (id) => this.isBcosTsPeer(id)) ?? plain
     this.#logger = init.host.logger.child('CONSENSUS', 'PBFT')
     this.#reportCppSealers = cppSealerReporter(this.#logger)
   }
 
-  /** Throws `CONSENSUS_VOTES_CORRUPT` when the persisted votes cannot be read. */
+  /** Starts the engine. Throws `CONSENSUS_VOTES_CORRUPT` when the persisted votes cannot be read. */
   async start(): Promise<void> {
     if (this.#loop.isStopping && !(await this.#loop.mayRestart())) return
     if (this.#running !== undefined) return
@@ -143,7 +143,7 @@ export class PbftDriver implements BuiltInEngine {
       host,
       options: this.#options,
       outgoing: this.#outgoing,
-      rotation: this.#extension?.rotation,
+      rotation: this.#variant?.rotation,
       logger: this.#logger,
       clock: this.#clock,
       attendance: this.#attendance,
@@ -238,14 +238,14 @@ export class PbftDriver implements BuiltInEngine {
     this.#loop.wake()
   }
 
-  /** Any error here comes from the disk, the ledger or a bug, so the engine stops permanently. */
+  /** Stops the engine permanently, because any error here comes from the disk, the ledger or a bug. */
   #fail(failure: Error): void {
     this.#end()
     this.#logger.log('fatal', failure.message)
     this.#host.onFailure(failure)
   }
 
-  /** Order of processing: commits, then timeouts, then messages. */
+  /** Starts the next piece of work: commits come first, then timeouts, then messages. */
   #nextWork(): Promise<void> | undefined {
     const running = this.#running
     if (running === undefined) return undefined
@@ -406,7 +406,7 @@ export class PbftDriver implements BuiltInEngine {
     await this.#onArrived(running)
   }
 
-  /** Missing transactions have arrived, in an answer or by gossip. */
+  /** Continues the work that waited for missing transactions, which have arrived in an answer or by gossip. */
   async #onArrived(running: Running): Promise<void> {
     this.#haveArrived = false
     if (this.#sync.isHalted()) return
@@ -438,7 +438,7 @@ export class PbftDriver implements BuiltInEngine {
     this.#reportCppSealers(transition.state)
     if (event.type === 'head') {
       beginHeight(running, viewChain(this.#host))
-      // A new committee has other connections.
+      // The connections must be reported again, because a new committee has other ones.
       this.#arePeersDue = true
     }
     if (event.type === 'executed' || event.type === 'head') releaseEarlyVotes(running, this.#inbox)

@@ -25,9 +25,9 @@ import { NO_SIGNATURE } from './keyring.ts'
 
 export const VALUE_BYTES_MAX: number = 1 << 20
 export const KEY_BYTES_MAX = 8192
-/** Less than {@link OVERHEAD_BYTES}, so the cost of a value covers its key. */
+/** The longest idempotency key. It is less than {@link OVERHEAD_BYTES}, so the cost of a value covers its key. */
 export const IDEMPOTENCY_KEY_BYTES_MAX = 256
-/** More than a waiting value needs beside its own bytes, in its encoding and in memory. */
+/** The cost of a waiting value beside its own bytes. It is more than the value needs, in its encoding and in memory. */
 export const OVERHEAD_BYTES = 512
 /** The limit for the {@link costOf} of the waiting values of one member. */
 export const MEMBER_BYTES_MAX: number = 32 << 20
@@ -36,7 +36,7 @@ export const BUNDLE_BYTES_MAX: number = 3.5 * VALUE_BYTES_MAX
 const BUNDLE_ITEMS_MAX = BUNDLE_BYTES_MAX / OVERHEAD_BYTES
 
 const ZEROS = { gasPrice: 0n, gas: 0n, value: 0n, chainId: 0n, groupId: 0n, extraData: EMPTY_BYTES }
-/** The block limit of a transaction tells its kind. That of a plain value is 0. */
+/** The block limit that marks a transaction as a bundle. That of a plain value is 0. */
 const BUNDLE_BLOCK_LIMIT = 1n
 
 export const costOf = (bytes: Uint8Array): number => bytes.length + OVERHEAD_BYTES
@@ -47,8 +47,8 @@ export interface RoundReport {
   readonly lengthMs: number
 }
 
-/** What an *extended* bundle has. The first one takes its log to format 2 or 3. */
-export interface Extension {
+/** The optional last part of a bundle: times, snapshot format and idempotency keys. The first bundle with it takes its log to format 2 or 3. */
+export interface Metadata {
   /** The clock of the author, and how long it wants the results of its calls to be kept. */
   readonly clockMs: number
   readonly keepMs: number
@@ -56,19 +56,22 @@ export interface Extension {
   readonly snapshotFormat: number
   /** The idempotency key of each value. An empty or missing one is none. */
   readonly keys: readonly Uint8Array[]
-  /** Only a bundle of format 3 has it. A member that knows only format 2 cannot read such a bundle. */
+  /**
+   * How long the present round has lasted at the author. Only a bundle of format 3 has this report, and a member that knows only format 2
+   * cannot read such a bundle.
+   */
   readonly report: RoundReport | undefined
 }
 
-export type Times = Pick<Extension, 'clockMs' | 'keepMs' | 'report'>
+export type Times = Pick<Metadata, 'clockMs' | 'keepMs' | 'report'>
 
 export interface BundleContent {
   readonly author: NodeId
   readonly sequence: number
   readonly values: readonly Uint8Array[]
-  /** In the forms of `member-votes.ts`. */
+  /** The author's votes on members, in the encodings of `member-votes.ts`. */
   readonly votes: readonly Uint8Array[]
-  readonly extension: Extension | undefined
+  readonly metadata: Metadata | undefined
 }
 
 export interface Bundle extends BundleContent {
@@ -88,9 +91,9 @@ export class Bundles {
     this.#context = context
   }
 
-  /** The nonce distinguishes the bundle from an equal one that this member made before it lost its store. */
+  /** Encodes and signs a bundle. The nonce distinguishes it from an equal one that this member made before it lost its store. */
   sign(
-    { author, sequence, values, votes, extension }: BundleContent,
+    { author, sequence, values, votes, metadata }: BundleContent,
     nonce: Uint8Array,
   ): Transaction {
     const content = encodeList([
@@ -99,13 +102,13 @@ export class Bundles {
       encodeBytes(nonce),
       encodeList(values.map(encodeBytes)),
       encodeList(votes.map(encodeBytes)),
-      ...(extension === undefined ? [] : [encodeExtension(extension)]),
+      ...(metadata === undefined ? [] : [encodeMetadata(metadata)]),
     ])
     const signature = this.#context.keyring.sign(this.#digestOf(content))
     return this.#transactionOf(encodeList([content, encodeBytes(signature)]))
   }
 
-  /** Decodes once, and does not check the signature. Throws a typed error for malformed bytes. */
+  /** The bundle in a transaction. Decodes it only once, and does not check the signature. Throws a typed error for malformed bytes. */
   read(transaction: Transaction): Bundle {
     const known = this.#decoded.get(transaction)
     if (known !== undefined) return known
@@ -116,7 +119,7 @@ export class Bundles {
       sequence: content.number(1),
       values: stringsOf(content.list(3, BUNDLE_ITEMS_MAX)),
       votes: stringsOf(content.list(4, BUNDLE_ITEMS_MAX)),
-      extension: content.length > 5 ? decodeExtension(content.list(5, 5)) : undefined,
+      metadata: content.length > 5 ? decodeMetadata(content.list(5, 5)) : undefined,
       id: toHex(this.#digestOf(signed.raw(0))),
       signature: signed.bytes(1),
     }
@@ -136,13 +139,13 @@ export class Bundles {
   }
 }
 
-function encodeExtension({ clockMs, keepMs, snapshotFormat, keys, report }: Extension): Uint8Array {
+function encodeMetadata({ clockMs, keepMs, snapshotFormat, keys, report }: Metadata): Uint8Array {
   const numbers = [clockMs, keepMs, snapshotFormat].map(encodeInteger)
   const reports = report ? [encodeList([report.round, report.lengthMs].map(encodeInteger))] : []
   return encodeList([...numbers, encodeList(keys.map(encodeBytes)), ...reports])
 }
 
-function decodeExtension(items: RlpList): Extension {
+function decodeMetadata(items: RlpList): Metadata {
   const keys = stringsOf(items.list(3, BUNDLE_ITEMS_MAX))
   const report = items.length > 4 ? items.list(4, 2) : undefined
   return {

@@ -6,7 +6,7 @@
 import { type ByteText, bytesToText, textToBytes } from '@bcos-ts/common'
 import { decodeList, encodeInteger, encodeList, type RlpList } from '@bcos-ts/protocol/internal'
 import { NO_RESULT, Refusal } from './awaited-values.ts'
-import type { Extension } from './bundle.ts'
+import type { Metadata } from './bundle.ts'
 import type { Context } from './context.ts'
 import { ExpiringKeys } from './expiring-keys.ts'
 import { GroupTime } from './group-time.ts'
@@ -15,7 +15,7 @@ import { LogFormat } from './log-state.ts'
 import { encodeResult } from './results.ts'
 import { DEADLINE_PREFIX, type Key, keyOf, KEYS_MAX, UsedKeys } from './used-keys.ts'
 
-/** The record of a call has this many bytes of the hash of its value, followed by its result. */
+/** The record of a call begins with this many bytes of the hash of its value, which its result follows. */
 const HASH_BYTES = 16
 
 const FULL_IN_FORMAT_2 = new Refusal(
@@ -34,13 +34,16 @@ export interface KeptCall {
   readonly result: Uint8Array
 }
 
-/** `used`: a call with the key has taken effect, and its record is gone. `expired`: none takes effect any more. */
+/**
+ * What is known of an idempotency key. `used`: a call with the key has taken effect, and its record is gone. `expired`: none takes effect
+ * any more.
+ */
 export type Finding = KeptCall | 'used' | 'expired'
 
 /** Calls `deliver` unless the key forbids that. Returns its result, `NO_RESULT` or a `Refusal`. */
 export type Admit = (key: Uint8Array, value: Uint8Array, deliver: () => unknown) => unknown
 
-/** The room of each member. */
+/** The limits for the idempotency keys and the kept results of each member. */
 export interface Room {
   readonly keysMax: number
   readonly resultBytesMax: number
@@ -71,7 +74,7 @@ export class KeptCalls {
     this.#room = room
   }
 
-  /** `undefined` until the log has format 3. */
+  /** The time on which the members agree, or `undefined` until the log has format 3. */
   get time(): GroupTime | undefined {
     return this.#tables instanceof ExpiringKeys ? undefined : this.#tables.time
   }
@@ -82,7 +85,7 @@ export class KeptCalls {
     return tables instanceof ExpiringKeys ? tables.clockOf(bytesToText(publicKey)) : undefined
   }
 
-  /** The part of its room that the keys of this author fill, without those that have a deadline. */
+  /** The fraction of an author's limit that its idempotency keys fill, without those that have a deadline. */
   fillOf(publicKey: Uint8Array): number {
     const tables = this.#tables
     return (tables instanceof ExpiringKeys ? tables : tables.used).fillOf(bytesToText(publicKey))
@@ -109,10 +112,10 @@ export class KeptCalls {
     }
   }
 
-  /** Takes the times in an extended bundle, and returns the check for its calls. */
-  openBundle(publicKey: Uint8Array, extension: Extension, voterKeys: readonly Uint8Array[]): Admit {
+  /** Takes the times in a bundle with metadata, and returns the check for its calls. */
+  openBundle(publicKey: Uint8Array, metadata: Metadata, voterKeys: readonly Uint8Array[]): Admit {
     const tables = this.#tables
-    const bundle = { author: bytesToText(publicKey), voters: voterKeys.map(bytesToText), extension }
+    const bundle = { author: bytesToText(publicKey), voters: voterKeys.map(bytesToText), metadata }
     const judge =
       tables instanceof ExpiringKeys ? judgeInFormat2(tables, bundle) : this.#judge(tables, bundle)
     return (key, value, deliver) => {
@@ -127,7 +130,7 @@ export class KeptCalls {
     }
   }
 
-  /** Format 3 is `[3, time, used keys, results]`. */
+  /** Encodes all kept calls. Format 3 is `[3, time, used keys, results]`. */
   encode(): Uint8Array {
     const tables = this.#tables
     if (tables instanceof ExpiringKeys) return tables.encode()
@@ -142,8 +145,8 @@ export class KeptCalls {
   }
 
   #judge({ time, used, results }: Tables, bundle: BundleTerms): (key: ByteText) => Verdict {
-    const { author, voters, extension } = bundle
-    const { clockMs, keepMs, report } = extension
+    const { author, voters, metadata } = bundle
+    const { clockMs, keepMs, report } = metadata
     if (report !== undefined) time.note(author, clockMs, report)
     const nowMs = time.timeOfDay(voters)
     if (time.endRound(voters, this.#context.protocol.quorum(voters.length))) {
@@ -187,11 +190,11 @@ export class KeptCalls {
   }
 }
 
-/** Members are named by their public keys. */
+/** The author, the voters and the metadata of a bundle. Members are named by their public keys. */
 interface BundleTerms {
   readonly author: ByteText
   readonly voters: readonly ByteText[]
-  readonly extension: Extension
+  readonly metadata: Metadata
 }
 
 function findIn(used: UsedKeys, key: Key): Finding | undefined {
@@ -200,8 +203,8 @@ function findIn(used: UsedKeys, key: Key): Finding | undefined {
 }
 
 function judgeInFormat2(table: ExpiringKeys, bundle: BundleTerms): (key: ByteText) => Verdict {
-  const { author, voters, extension } = bundle
-  const { clockMs, keepMs, keys } = extension
+  const { author, voters, metadata } = bundle
+  const { clockMs, keepMs, keys } = metadata
   if (keys.length > 0) table.advance(author, clockMs, voters)
   return (key) => {
     if (table.recordOf(key) !== undefined) return NO_RESULT

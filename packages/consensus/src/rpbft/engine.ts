@@ -1,7 +1,7 @@
 import { forwarding } from '@bcos-ts/protocol/internal/parts'
 import type { ConsensusEngine, ImportResult, TxPool } from '@bcos-ts/protocol/ports'
-import type { PbftExtension } from '../driver/extension.ts'
 import { PbftDriver, type PbftDriverInit } from '../driver/pbft-driver.ts'
+import type { PbftVariant } from '../driver/variant.ts'
 import { RPBFT_DEFAULTS, type RpbftHost, type RpbftOptions } from './host.ts'
 import { PrepareTree } from './prepare-tree.ts'
 import { isRotation } from './rotation-transaction.ts'
@@ -22,12 +22,12 @@ export function createRpbftEngine(
 export function rpbftParts(
   host: RpbftHost,
   options: Partial<RpbftOptions> = {},
-): PbftDriverInit & { readonly extension: PbftExtension } {
+): PbftDriverInit & { readonly variant: PbftVariant } {
   const complete = { ...RPBFT_DEFAULTS, ...options }
   return {
     host: { ...host, pool: withoutRotations(host.pool) },
     options,
-    extension: {
+    variant: {
       type: 'rpbft',
       rotation: new Rotation(host),
       spreading: (plain, isBcosTsPeer) =>
@@ -41,8 +41,8 @@ export function rpbftParts(
 const NOT_TAKEN: ImportResult = { status: 0, reason: 'a rotation is valid only in its block' }
 
 /**
- * The rotation transaction of a proposal is valid only there. In the pool it would stay until a leader sealed it as an
- * ordinary transaction of another block.
+ * A pool that imports no rotation transactions. Each is valid only in its own proposal. In the pool it would stay until a leader sealed it
+ * as an ordinary transaction of another block.
  */
 function withoutRotations(pool: RpbftHost['pool']): RpbftHost['pool'] {
   return forwarding(pool, {

@@ -2,7 +2,7 @@ import { isBcosError, LruMap, randomBelow } from '@bcos-ts/common/internal'
 import { type HashText, type NodeId, placeInTree } from '@bcos-ts/protocol/internal'
 import type { P2pMessage } from '@bcos-ts/protocol/ports'
 import { type Committee, isSealer, leaderOf } from '../committee.ts'
-import type { Passage, Spreading } from '../driver/extension.ts'
+import type { Passage, Spreading } from '../driver/variant.ts'
 import { decodePrepare, encodeEnvelope, encodePrepare } from '../pbft/codec.ts'
 import { type Envelope, PacketId, PbftPacketType, type SignedBody } from '../pbft/messages.ts'
 import { encodeHashedProposal, encodeWholeProposal } from '../pbft/proposal.ts'
@@ -184,7 +184,7 @@ export class PrepareTree implements Spreading {
     const body = this.#held.get(hash)
     const proposal = state?.round?.proposal
     if (body?.view !== view || proposal?.hash !== hash || proposal.block === undefined) return
-    // Several sealers may be asked at once, and the requester may have the transactions.
+    // A bcos-ts peer gets only hashes: several sealers may be asked at once, and the requester may have the transactions.
     const block = this.#host.isBcosTsPeer(to)
       ? encodeHashedProposal(proposal)
       : encodeWholeProposal(proposal.block, this.#host.suite)

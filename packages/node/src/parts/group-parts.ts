@@ -27,7 +27,7 @@ export interface GivenParts extends ReplaceableParts {
 /** The parts of one group. */
 export interface GroupParts {
   readonly storage: StorageEngine
-  /** `folder`: an engine of the node or of a module, which gets a folder. */
+  /** Where the storage comes from. `folder`: an engine of the node or of a module, which gets a folder. */
   readonly storageKind: 'folder' | 'server' | 'function'
   readonly engine: EnginePart
   readonly virtualMachine: Parts['virtualMachine']
@@ -45,7 +45,7 @@ export function groupPartsOf(settings: GroupSettings, given: GivenParts): GroupP
   if (contracts !== undefined && contracts.laneEntry === undefined) functions.push('contracts')
   if (parts !== undefined) {
     const hasOtherContracts = (parts.contracts ?? []).some(
-      (one) => contracts !== undefined && contracts.extensions?.includes(one) !== true,
+      (one) => contracts !== undefined && contracts.custom?.includes(one) !== true,
     )
     const twice = hasOtherContracts
       ? 'contracts'
