@@ -20,9 +20,7 @@ import { type LoadedParts, loadParts } from '../parts/load-parts.ts'
  * that calls this function with them. A module of parts needs no such module.
  */
 export async function serveLane(custom: readonly NativeContract[] = []): Promise<void> {
-  await serveThread<ThreadData, GroupOwner & IndexOwner>((data, owner) =>
-    open(data, custom, owner),
-  )
+  await serveThread<ThreadData, GroupOwner & IndexOwner>((data, owner) => open(data, custom, owner))
 }
 
 async function open(
