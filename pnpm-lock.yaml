@@ -464,7 +464,7 @@ importers:
     dependencies:
       '@bcos-ts/common':
         specifier: workspace:^
-        version: link:../../packages/common
+        version: link:../../packages/base/common
       '@bcos-ts/crypto':
         specifier: workspace:^
         version: link:../../packages/crypto
@@ -482,16 +482,16 @@ importers:
     dependencies:
       '@bcos-ts/common':
         specifier: workspace:^
-        version: link:../../packages/common
+        version: link:../../packages/base/common
       '@bcos-ts/sdk':
         specifier: workspace:^
-        version: link:../../packages/sdk
+        version: link:../../packages/clients/sdk
 
   examples/04-own-node:
     dependencies:
       '@bcos-ts/common':
         specifier: workspace:^
-        version: link:../../packages/common
+        version: link:../../packages/base/common
       '@bcos-ts/consensus':
         specifier: workspace:^
         version: link:../../packages/consensus
@@ -506,10 +506,10 @@ importers:
         version: link:../../packages/precompiled
       '@bcos-ts/protocol':
         specifier: workspace:^
-        version: link:../../packages/protocol
+        version: link:../../packages/base/protocol
       '@bcos-ts/sdk':
         specifier: workspace:^
-        version: link:../../packages/sdk
+        version: link:../../packages/clients/sdk
       '@bcos-ts/storage-crud':
         specifier: workspace:^
         version: link:../../packages/storage-crud
@@ -521,25 +521,25 @@ importers:
         version: link:../../packages/node
       '@bcos-ts/privacy':
         specifier: workspace:^
-        version: link:../../packages/privacy
+        version: link:../../packages/base/privacy
       '@bcos-ts/sdk':
         specifier: workspace:^
-        version: link:../../packages/sdk
+        version: link:../../packages/clients/sdk
 
   examples/06-anonymous-vote:
     dependencies:
       '@bcos-ts/common':
         specifier: workspace:^
-        version: link:../../packages/common
+        version: link:../../packages/base/common
       '@bcos-ts/node':
         specifier: workspace:^
         version: link:../../packages/node
       '@bcos-ts/privacy':
         specifier: workspace:^
-        version: link:../../packages/privacy
+        version: link:../../packages/base/privacy
       '@bcos-ts/sdk':
         specifier: workspace:^
-        version: link:../../packages/sdk
+        version: link:../../packages/clients/sdk
       solc:
         specifier: 'catalog:'
         version: 0.6.10
@@ -551,16 +551,16 @@ importers:
         version: link:../../packages/node
       '@bcos-ts/privacy':
         specifier: workspace:^
-        version: link:../../packages/privacy
+        version: link:../../packages/base/privacy
       '@bcos-ts/sdk':
         specifier: workspace:^
-        version: link:../../packages/sdk
+        version: link:../../packages/clients/sdk
 
   examples/08-swap-between-chains:
     dependencies:
       '@bcos-ts/common':
         specifier: workspace:^
-        version: link:../../packages/common
+        version: link:../../packages/base/common
       '@bcos-ts/crypto':
         specifier: workspace:^
         version: link:../../packages/crypto
@@ -569,31 +569,31 @@ importers:
         version: link:../../packages/node
       '@bcos-ts/relay':
         specifier: workspace:^
-        version: link:../../packages/relay
+        version: link:../../packages/clients/relay
       '@bcos-ts/sdk':
         specifier: workspace:^
-        version: link:../../packages/sdk
+        version: link:../../packages/clients/sdk
 
   examples/09-proof-for-an-auditor:
     dependencies:
       '@bcos-ts/common':
         specifier: workspace:^
-        version: link:../../packages/common
+        version: link:../../packages/base/common
       '@bcos-ts/crypto':
         specifier: workspace:^
         version: link:../../packages/crypto
       '@bcos-ts/light-client':
         specifier: workspace:^
-        version: link:../../packages/light-client
+        version: link:../../packages/clients/light-client
       '@bcos-ts/node':
         specifier: workspace:^
         version: link:../../packages/node
       '@bcos-ts/protocol':
         specifier: workspace:^
-        version: link:../../packages/protocol
+        version: link:../../packages/base/protocol
       '@bcos-ts/sdk':
         specifier: workspace:^
-        version: link:../../packages/sdk
+        version: link:../../packages/clients/sdk
 
   examples/10-payment-releases-goods:
     dependencies:
@@ -602,13 +602,13 @@ importers:
         version: link:../../packages/node
       '@bcos-ts/relay':
         specifier: workspace:^
-        version: link:../../packages/relay
+        version: link:../../packages/clients/relay
       '@bcos-ts/sdk':
         specifier: workspace:^
-        version: link:../../packages/sdk
+        version: link:../../packages/clients/sdk
       '@bcos-ts/solidity':
         specifier: workspace:^
-        version: link:../../packages/solidity
+        version: link:../../packages/clients/solidity
 
   examples/11-replicated-log:
     dependencies:
@@ -620,13 +620,13 @@ importers:
     dependencies:
       '@bcos-ts/common':
         specifier: workspace:^
-        version: link:../../packages/common
+        version: link:../../packages/base/common
       '@bcos-ts/node':
         specifier: workspace:^
         version: link:../../packages/node
       '@bcos-ts/sdk':
         specifier: workspace:^
-        version: link:../../packages/sdk
+        version: link:../../packages/clients/sdk
 
   examples/13-supply-chain-finance:
     dependencies:
@@ -638,16 +638,16 @@ importers:
         version: link:../../packages/crypto
       '@bcos-ts/privacy':
         specifier: workspace:^
-        version: link:../../packages/privacy
+        version: link:../../packages/base/privacy
       '@bcos-ts/relay':
         specifier: workspace:^
-        version: link:../../packages/relay
+        version: link:../../packages/clients/relay
       '@bcos-ts/sdk':
         specifier: workspace:^
-        version: link:../../packages/sdk
+        version: link:../../packages/clients/sdk
       '@bcos-ts/solidity':
         specifier: workspace:^
-        version: link:../../packages/solidity
+        version: link:../../packages/clients/solidity
 
   examples/14-application-without-node:
     dependencies:
@@ -665,25 +665,25 @@ importers:
         version: link:../../packages/network
       '@bcos-ts/solidity':
         specifier: workspace:^
-        version: link:../../packages/solidity
+        version: link:../../packages/clients/solidity
       '@bcos-ts/storage-crud':
         specifier: workspace:^
         version: link:../../packages/storage-crud
 
-  packages/alliance:
+  packages/apps/alliance:
     dependencies:
       '@bcos-ts/common':
         specifier: workspace:^
-        version: link:../common
+        version: link:../../base/common
       '@bcos-ts/crypto':
         specifier: workspace:^
-        version: link:../crypto
+        version: link:../../crypto
       '@bcos-ts/protocol':
         specifier: workspace:^
-        version: link:../protocol
+        version: link:../../base/protocol
       '@bcos-ts/secure-link':
         specifier: workspace:^
-        version: link:../secure-link
+        version: link:../../base/secure-link
       '@scure/bip39':
         specifier: 'catalog:'
         version: 2.5.0
@@ -695,63 +695,63 @@ importers:
         specifier: 'catalog:'
         version: 26.6.12
 
-  packages/bench:
+  packages/apps/bench:
     dependencies:
       '@bcos-ts/chain-builder':
         specifier: workspace:^
         version: link:../chain-builder
       '@bcos-ts/common':
         specifier: workspace:^
-        version: link:../common
+        version: link:../../base/common
       '@bcos-ts/crypto':
         specifier: workspace:^
-        version: link:../crypto
+        version: link:../../crypto
       '@bcos-ts/privacy':
         specifier: workspace:^
-        version: link:../privacy
+        version: link:../../base/privacy
       '@bcos-ts/protocol':
         specifier: workspace:^
-        version: link:../protocol
+        version: link:../../base/protocol
       '@bcos-ts/sdk':
         specifier: workspace:^
-        version: link:../sdk
+        version: link:../../clients/sdk
       '@bcos-ts/secure-link':
         specifier: workspace:^
-        version: link:../secure-link
+        version: link:../../base/secure-link
       '@bcos-ts/shell':
         specifier: workspace:^
-        version: link:../shell
+        version: link:../../clients/shell
       '@bcos-ts/solidity':
         specifier: workspace:^
-        version: link:../solidity
+        version: link:../../clients/solidity
     devDependencies:
       '@types/node':
         specifier: 'catalog:'
         version: 26.6.12
 
-  packages/chain-builder:
+  packages/apps/chain-builder:
     dependencies:
       '@bcos-ts/chain-data':
         specifier: workspace:^
-        version: link:../chain-data
+        version: link:../../node-parts/chain-data
       '@bcos-ts/common':
         specifier: workspace:^
-        version: link:../common
+        version: link:../../base/common
       '@bcos-ts/crypto':
         specifier: workspace:^
-        version: link:../crypto
+        version: link:../../crypto
       '@bcos-ts/node':
         specifier: workspace:^
-        version: link:../node
+        version: link:../../node
       '@bcos-ts/protocol':
         specifier: workspace:^
-        version: link:../protocol
+        version: link:../../base/protocol
       '@bcos-ts/sdk':
         specifier: workspace:^
-        version: link:../sdk
+        version: link:../../clients/sdk
       '@bcos-ts/shell':
         specifier: workspace:^
-        version: link:../shell
+        version: link:../../clients/shell
       modern-tar:
         specifier: 'catalog:'
         version: 0.8.7
@@ -760,96 +760,60 @@ importers:
         specifier: 'catalog:'
         version: 26.6.12
 
-  packages/chain-data:
+  packages/apps/console:
     dependencies:
       '@bcos-ts/common':
         specifier: workspace:^
-        version: link:../common
-      '@bcos-ts/consensus':
-        specifier: workspace:^
-        version: link:../consensus
+        version: link:../../base/common
       '@bcos-ts/crypto':
         specifier: workspace:^
-        version: link:../crypto
-      '@bcos-ts/ledger':
+        version: link:../../crypto
+      '@bcos-ts/privacy':
         specifier: workspace:^
-        version: link:../ledger
+        version: link:../../base/privacy
       '@bcos-ts/protocol':
         specifier: workspace:^
-        version: link:../protocol
-      '@bcos-ts/secure-link':
+        version: link:../../base/protocol
+      '@bcos-ts/sdk':
         specifier: workspace:^
-        version: link:../secure-link
-      '@bcos-ts/storage-crud':
+        version: link:../../clients/sdk
+      '@bcos-ts/shell':
         specifier: workspace:^
-        version: link:../storage-crud
-      aws4fetch:
-        specifier: 'catalog:'
-        version: 1.0.20
-      hyparquet-writer:
-        specifier: 'catalog:'
-        version: 0.17.0
-      saxen:
-        specifier: 'catalog:'
-        version: 11.2.0
+        version: link:../../clients/shell
+      '@bcos-ts/solidity':
+        specifier: workspace:^
+        version: link:../../clients/solidity
     devDependencies:
       '@types/node':
         specifier: 'catalog:'
         version: 26.6.12
-      hyparquet:
+      fast-check:
         specifier: 'catalog:'
-        version: 1.35.1
-      vitest:
-        specifier: 'catalog:'
-        version: 5.1.2(@opentelemetry/api@1.10.0)(@types/node@26.6.12)(vite@8.4.6(@types/node@26.6.12)(esbuild@0.28.2)(jiti@2.7.0)(tsx@4.23.18)(yaml@2.9.1))
+        version: 5.0.1
 
-  packages/cli:
+  packages/apps/doctor:
     dependencies:
       '@bcos-ts/alliance':
         specifier: workspace:^
         version: link:../alliance
-      '@bcos-ts/bench':
-        specifier: workspace:^
-        version: link:../bench
       '@bcos-ts/chain-builder':
         specifier: workspace:^
         version: link:../chain-builder
       '@bcos-ts/chain-data':
         specifier: workspace:^
-        version: link:../chain-data
+        version: link:../../node-parts/chain-data
       '@bcos-ts/common':
         specifier: workspace:^
-        version: link:../common
-      '@bcos-ts/console':
-        specifier: workspace:^
-        version: link:../console
+        version: link:../../base/common
       '@bcos-ts/crypto':
         specifier: workspace:^
-        version: link:../crypto
-      '@bcos-ts/dev-chain':
-        specifier: workspace:^
-        version: link:../dev-chain
-      '@bcos-ts/doctor':
-        specifier: workspace:^
-        version: link:../doctor
-      '@bcos-ts/documents':
-        specifier: workspace:^
-        version: link:../documents
-      '@bcos-ts/indexer':
-        specifier: workspace:^
-        version: link:../indexer
-      '@bcos-ts/light-client':
-        specifier: workspace:^
-        version: link:../light-client
+        version: link:../../crypto
       '@bcos-ts/node':
         specifier: workspace:^
-        version: link:../node
-      '@bcos-ts/privacy':
-        specifier: workspace:^
-        version: link:../privacy
+        version: link:../../node
       '@bcos-ts/protocol':
         specifier: workspace:^
-        version: link:../protocol
+        version: link:../../base/protocol
       '@bcos-ts/provision':
         specifier: workspace:^
         version: link:../provision
@@ -858,950 +822,111 @@ importers:
         version: link:../recovery
       '@bcos-ts/relay':
         specifier: workspace:^
-        version: link:../relay
-      '@bcos-ts/rpc':
-        specifier: workspace:^
-        version: link:../rpc
+        version: link:../../clients/relay
       '@bcos-ts/sdk':
         specifier: workspace:^
-        version: link:../sdk
+        version: link:../../clients/sdk
       '@bcos-ts/secure-link':
         specifier: workspace:^
-        version: link:../secure-link
-      '@bcos-ts/service':
-        specifier: workspace:^
-        version: link:../service
+        version: link:../../base/secure-link
       '@bcos-ts/shell':
         specifier: workspace:^
-        version: link:../shell
-      '@bcos-ts/simulation':
-        specifier: workspace:^
-        version: link:../simulation
-      '@bcos-ts/solidity':
-        specifier: workspace:^
-        version: link:../solidity
+        version: link:../../clients/shell
       '@bcos-ts/storage-crud':
         specifier: workspace:^
-        version: link:../storage-crud
-      '@bcos-ts/web':
-        specifier: workspace:^
-        version: link:../web
-      commander:
-        specifier: 'catalog:'
-        version: 15.1.0
-      mongodb:
-        specifier: 'catalog:'
-        version: 8.0.0
-    devDependencies:
-      '@bcos-ts/testing':
-        specifier: workspace:^
-        version: link:../testing
-      '@types/node':
-        specifier: 'catalog:'
-        version: 26.6.12
-
-  packages/common:
-    devDependencies:
-      '@types/node':
-        specifier: 'catalog:'
-        version: 26.6.12
-      fast-check:
-        specifier: 'catalog:'
-        version: 5.0.1
-      vitest:
-        specifier: 'catalog:'
-        version: 5.1.2(@opentelemetry/api@1.10.0)(@types/node@26.6.12)(vite@8.4.6(@types/node@26.6.12)(esbuild@0.28.2)(jiti@2.7.0)(tsx@4.23.18)(yaml@2.9.1))
-
-  packages/consensus:
-    dependencies:
-      '@bcos-ts/common':
-        specifier: workspace:^
-        version: link:../common
-      '@bcos-ts/protocol':
-        specifier: workspace:^
-        version: link:../protocol
-    devDependencies:
-      '@bcos-ts/crypto':
-        specifier: workspace:^
-        version: link:../crypto
-      '@bcos-ts/testing':
-        specifier: workspace:^
-        version: link:../testing
-      '@types/node':
-        specifier: 'catalog:'
-        version: 26.6.12
-      fast-check:
-        specifier: 'catalog:'
-        version: 5.0.1
-      vitest:
-        specifier: 'catalog:'
-        version: 5.1.2(@opentelemetry/api@1.10.0)(@types/node@26.6.12)(vite@8.4.6(@types/node@26.6.12)(esbuild@0.28.2)(jiti@2.7.0)(tsx@4.23.18)(yaml@2.9.1))
-
-  packages/console:
-    dependencies:
-      '@bcos-ts/common':
-        specifier: workspace:^
-        version: link:../common
-      '@bcos-ts/crypto':
-        specifier: workspace:^
-        version: link:../crypto
-      '@bcos-ts/privacy':
-        specifier: workspace:^
-        version: link:../privacy
-      '@bcos-ts/protocol':
-        specifier: workspace:^
-        version: link:../protocol
-      '@bcos-ts/sdk':
-        specifier: workspace:^
-        version: link:../sdk
-      '@bcos-ts/shell':
-        specifier: workspace:^
-        version: link:../shell
-      '@bcos-ts/solidity':
-        specifier: workspace:^
-        version: link:../solidity
-    devDependencies:
-      '@types/node':
-        specifier: 'catalog:'
-        version: 26.6.12
-      fast-check:
-        specifier: 'catalog:'
-        version: 5.0.1
-
-  packages/crypto:
-    dependencies:
-      '@bcos-ts/common':
-        specifier: workspace:^
-        version: link:../common
-      '@noble/ciphers':
-        specifier: 'catalog:'
-        version: 2.5.0
-      '@noble/curves':
-        specifier: 'catalog:'
-        version: 2.5.2
-      '@noble/hashes':
-        specifier: 'catalog:'
-        version: 2.5.1
-      secp256k1:
-        specifier: 'catalog:'
-        version: 5.0.2
-      tiny-secp256k1:
-        specifier: 'catalog:'
-        version: 2.2.5
-    devDependencies:
-      '@types/node':
-        specifier: 'catalog:'
-        version: 26.6.12
-      assemblyscript:
-        specifier: 'catalog:'
-        version: 0.28.21
-      fast-check:
-        specifier: 'catalog:'
-        version: 5.0.1
-      koffi:
-        specifier: 'catalog:'
-        version: 3.5.1
-      sm-crypto:
-        specifier: 'catalog:'
-        version: 0.5.8
-      sm-crypto-v2:
-        specifier: 'catalog:'
-        version: 1.15.1
-      vitest:
-        specifier: 'catalog:'
-        version: 5.1.2(@opentelemetry/api@1.10.0)(@types/node@26.6.12)(vite@8.4.6(@types/node@26.6.12)(esbuild@0.28.2)(jiti@2.7.0)(tsx@4.23.18)(yaml@2.9.1))
-
-  packages/dev-chain:
-    dependencies:
-      '@bcos-ts/common':
-        specifier: workspace:^
-        version: link:../common
-      '@bcos-ts/crypto':
-        specifier: workspace:^
-        version: link:../crypto
-      '@bcos-ts/executor':
-        specifier: workspace:^
-        version: link:../executor
-      '@bcos-ts/ledger':
-        specifier: workspace:^
-        version: link:../ledger
-      '@bcos-ts/node':
-        specifier: workspace:^
-        version: link:../node
-      '@bcos-ts/protocol':
-        specifier: workspace:^
-        version: link:../protocol
-      '@bcos-ts/rpc':
-        specifier: workspace:^
-        version: link:../rpc
-      '@bcos-ts/storage-crud':
-        specifier: workspace:^
-        version: link:../storage-crud
-      '@bcos-ts/workers':
-        specifier: workspace:^
-        version: link:../workers
-    devDependencies:
-      '@bcos-ts/sdk':
-        specifier: workspace:^
-        version: link:../sdk
-      '@types/node':
-        specifier: 'catalog:'
-        version: 26.6.12
-      ethers:
-        specifier: 'catalog:'
-        version: 6.18.0
-      viem:
-        specifier: 'catalog:'
-        version: 2.58.15(typescript@6.0.3)(zod@4.6.7)
-
-  packages/doctor:
-    dependencies:
-      '@bcos-ts/alliance':
-        specifier: workspace:^
-        version: link:../alliance
-      '@bcos-ts/chain-builder':
-        specifier: workspace:^
-        version: link:../chain-builder
-      '@bcos-ts/chain-data':
-        specifier: workspace:^
-        version: link:../chain-data
-      '@bcos-ts/common':
-        specifier: workspace:^
-        version: link:../common
-      '@bcos-ts/crypto':
-        specifier: workspace:^
-        version: link:../crypto
-      '@bcos-ts/node':
-        specifier: workspace:^
-        version: link:../node
-      '@bcos-ts/protocol':
-        specifier: workspace:^
-        version: link:../protocol
-      '@bcos-ts/provision':
-        specifier: workspace:^
-        version: link:../provision
-      '@bcos-ts/recovery':
-        specifier: workspace:^
-        version: link:../recovery
-      '@bcos-ts/relay':
-        specifier: workspace:^
-        version: link:../relay
-      '@bcos-ts/sdk':
-        specifier: workspace:^
-        version: link:../sdk
-      '@bcos-ts/secure-link':
-        specifier: workspace:^
-        version: link:../secure-link
-      '@bcos-ts/shell':
-        specifier: workspace:^
-        version: link:../shell
-      '@bcos-ts/storage-crud':
-        specifier: workspace:^
-        version: link:../storage-crud
+        version: link:../../storage-crud
     devDependencies:
       '@bcos-ts/telemetry':
         specifier: workspace:^
-        version: link:../telemetry
+        version: link:../../node-parts/telemetry
       '@types/node':
         specifier: 'catalog:'
         version: 26.6.12
 
-  packages/documents:
+  packages/apps/provision:
     dependencies:
-      '@bcos-ts/common':
-        specifier: workspace:^
-        version: link:../common
-      '@bcos-ts/protocol':
-        specifier: workspace:^
-        version: link:../protocol
-    devDependencies:
-      '@bcos-ts/crypto':
-        specifier: workspace:^
-        version: link:../crypto
-      '@types/node':
-        specifier: 'catalog:'
-        version: 26.6.12
-      vitest:
-        specifier: 'catalog:'
-        version: 5.1.2(@opentelemetry/api@1.10.0)(@types/node@26.6.12)(vite@8.4.6(@types/node@26.6.12)(esbuild@0.28.2)(jiti@2.7.0)(tsx@4.23.18)(yaml@2.9.1))
-
-  packages/e2e:
-    devDependencies:
       '@bcos-ts/alliance':
         specifier: workspace:^
         version: link:../alliance
-      '@bcos-ts/bench':
-        specifier: workspace:^
-        version: link:../bench
       '@bcos-ts/chain-builder':
         specifier: workspace:^
         version: link:../chain-builder
       '@bcos-ts/chain-data':
         specifier: workspace:^
-        version: link:../chain-data
-      '@bcos-ts/cli':
-        specifier: workspace:^
-        version: link:../cli
+        version: link:../../node-parts/chain-data
       '@bcos-ts/common':
         specifier: workspace:^
-        version: link:../common
-      '@bcos-ts/consensus':
-        specifier: workspace:^
-        version: link:../consensus
-      '@bcos-ts/console':
-        specifier: workspace:^
-        version: link:../console
+        version: link:../../base/common
       '@bcos-ts/crypto':
         specifier: workspace:^
-        version: link:../crypto
-      '@bcos-ts/dev-chain':
-        specifier: workspace:^
-        version: link:../dev-chain
-      '@bcos-ts/doctor':
-        specifier: workspace:^
-        version: link:../doctor
-      '@bcos-ts/documents':
-        specifier: workspace:^
-        version: link:../documents
-      '@bcos-ts/evm-adapter':
-        specifier: workspace:^
-        version: link:../evm-adapter
-      '@bcos-ts/evm-ethereumjs':
-        specifier: workspace:^
-        version: link:../evm-ethereumjs
-      '@bcos-ts/executor':
-        specifier: workspace:^
-        version: link:../executor
-      '@bcos-ts/indexer':
-        specifier: workspace:^
-        version: link:../indexer
-      '@bcos-ts/ledger':
-        specifier: workspace:^
-        version: link:../ledger
-      '@bcos-ts/light-client':
-        specifier: workspace:^
-        version: link:../light-client
-      '@bcos-ts/network':
-        specifier: workspace:^
-        version: link:../network
+        version: link:../../crypto
       '@bcos-ts/node':
         specifier: workspace:^
-        version: link:../node
-      '@bcos-ts/precompiled':
-        specifier: workspace:^
-        version: link:../precompiled
-      '@bcos-ts/privacy':
-        specifier: workspace:^
-        version: link:../privacy
+        version: link:../../node
       '@bcos-ts/protocol':
         specifier: workspace:^
-        version: link:../protocol
-      '@bcos-ts/provision':
-        specifier: workspace:^
-        version: link:../provision
-      '@bcos-ts/relay':
-        specifier: workspace:^
-        version: link:../relay
-      '@bcos-ts/rpc':
-        specifier: workspace:^
-        version: link:../rpc
-      '@bcos-ts/sdk':
-        specifier: workspace:^
-        version: link:../sdk
-      '@bcos-ts/secure-link':
-        specifier: workspace:^
-        version: link:../secure-link
-      '@bcos-ts/service':
-        specifier: workspace:^
-        version: link:../service
-      '@bcos-ts/shell':
-        specifier: workspace:^
-        version: link:../shell
-      '@bcos-ts/simulation':
-        specifier: workspace:^
-        version: link:../simulation
-      '@bcos-ts/solidity':
-        specifier: workspace:^
-        version: link:../solidity
-      '@bcos-ts/storage-crud':
-        specifier: workspace:^
-        version: link:../storage-crud
-      '@bcos-ts/storage-mongodb':
-        specifier: workspace:^
-        version: link:../storage-mongodb
-      '@bcos-ts/storage-sql':
-        specifier: workspace:^
-        version: link:../storage-sql
-      '@bcos-ts/telemetry':
-        specifier: workspace:^
-        version: link:../telemetry
-      '@bcos-ts/testing':
-        specifier: workspace:^
-        version: link:../testing
-      '@bcos-ts/web':
-        specifier: workspace:^
-        version: link:../web
-      '@types/node':
-        specifier: 'catalog:'
-        version: 26.6.12
-      esbuild:
-        specifier: 'catalog:'
-        version: 0.28.2
-      ethers:
-        specifier: 'catalog:'
-        version: 6.18.0
-      playwright-core:
-        specifier: 'catalog:'
-        version: 1.66.1
-      solc-latest:
-        specifier: 'catalog:'
-        version: solc@0.8.39(debug@4.4.3)
-      viem:
-        specifier: 'catalog:'
-        version: 2.58.15(typescript@6.0.3)(zod@4.6.7)
-
-  packages/evm-adapter:
-    dependencies:
-      '@bcos-ts/common':
-        specifier: workspace:^
-        version: link:../common
-      '@bcos-ts/crypto':
-        specifier: workspace:^
-        version: link:../crypto
-      '@bcos-ts/executor':
-        specifier: workspace:^
-        version: link:../executor
-      '@bcos-ts/protocol':
-        specifier: workspace:^
-        version: link:../protocol
-    devDependencies:
-      '@bcos-ts/precompiled':
-        specifier: workspace:^
-        version: link:../precompiled
-      '@bcos-ts/storage-crud':
-        specifier: workspace:^
-        version: link:../storage-crud
-      '@bcos-ts/testing':
-        specifier: workspace:^
-        version: link:../testing
-      '@ethereumjs/common':
-        specifier: 'catalog:'
-        version: 10.2.0
-      '@ethereumjs/evm':
-        specifier: 'catalog:'
-        version: 10.2.0
-      '@ethereumjs/util':
-        specifier: 'catalog:'
-        version: 10.2.0
-      '@types/node':
-        specifier: 'catalog:'
-        version: 26.6.12
-      esbuild:
-        specifier: 'catalog:'
-        version: 0.28.2
-      fast-check:
-        specifier: 'catalog:'
-        version: 5.0.1
-      solc:
-        specifier: 'catalog:'
-        version: 0.6.10
-      solc-0.4:
-        specifier: 'catalog:'
-        version: solc@0.4.25
-      solc-0.5:
-        specifier: 'catalog:'
-        version: solc@0.5.2
-      solc-0.8:
-        specifier: 'catalog:'
-        version: solc@0.8.19(debug@4.4.3)
-      solc-latest:
-        specifier: 'catalog:'
-        version: solc@0.8.39(debug@4.4.3)
-      vitest:
-        specifier: 'catalog:'
-        version: 5.1.2(@opentelemetry/api@1.10.0)(@types/node@26.6.12)(vite@8.4.6(@types/node@26.6.12)(esbuild@0.28.2)(jiti@2.7.0)(tsx@4.23.18)(yaml@2.9.1))
-
-  packages/evm-ethereumjs:
-    dependencies:
-      '@bcos-ts/common':
-        specifier: workspace:^
-        version: link:../common
-      '@bcos-ts/protocol':
-        specifier: workspace:^
-        version: link:../protocol
-      '@ethereumjs/common':
-        specifier: 'catalog:'
-        version: 10.2.0
-      '@ethereumjs/evm':
-        specifier: 'catalog:'
-        version: 10.2.0
-      '@ethereumjs/util':
-        specifier: 'catalog:'
-        version: 10.2.0
-    devDependencies:
-      '@bcos-ts/crypto':
-        specifier: workspace:^
-        version: link:../crypto
-      '@bcos-ts/evm-adapter':
-        specifier: workspace:^
-        version: link:../evm-adapter
-      '@bcos-ts/testing':
-        specifier: workspace:^
-        version: link:../testing
-      '@types/node':
-        specifier: 'catalog:'
-        version: 26.6.12
-      vitest:
-        specifier: 'catalog:'
-        version: 5.1.2(@opentelemetry/api@1.10.0)(@types/node@26.6.12)(vite@8.4.6(@types/node@26.6.12)(esbuild@0.28.2)(jiti@2.7.0)(tsx@4.23.18)(yaml@2.9.1))
-
-  packages/executor:
-    dependencies:
-      '@bcos-ts/common':
-        specifier: workspace:^
-        version: link:../common
-      '@bcos-ts/protocol':
-        specifier: workspace:^
-        version: link:../protocol
-    devDependencies:
-      fast-check:
-        specifier: 'catalog:'
-        version: 5.0.1
-      vitest:
-        specifier: 'catalog:'
-        version: 5.1.2(@opentelemetry/api@1.10.0)(@types/node@26.6.12)(vite@8.4.6(@types/node@26.6.12)(esbuild@0.28.2)(jiti@2.7.0)(tsx@4.23.18)(yaml@2.9.1))
-
-  packages/fixtures:
-    devDependencies:
-      '@bcos-ts/alliance':
-        specifier: workspace:^
-        version: link:../alliance
-      '@bcos-ts/chain-builder':
-        specifier: workspace:^
-        version: link:../chain-builder
-      '@bcos-ts/cli':
-        specifier: workspace:^
-        version: link:../cli
-      '@bcos-ts/common':
-        specifier: workspace:^
-        version: link:../common
-      '@bcos-ts/consensus':
-        specifier: workspace:^
-        version: link:../consensus
-      '@bcos-ts/crypto':
-        specifier: workspace:^
-        version: link:../crypto
-      '@bcos-ts/evm-adapter':
-        specifier: workspace:^
-        version: link:../evm-adapter
-      '@bcos-ts/indexer':
-        specifier: workspace:^
-        version: link:../indexer
-      '@bcos-ts/ledger':
-        specifier: workspace:^
-        version: link:../ledger
-      '@bcos-ts/precompiled':
-        specifier: workspace:^
-        version: link:../precompiled
-      '@bcos-ts/relay':
-        specifier: workspace:^
-        version: link:../relay
-      '@bcos-ts/sdk':
-        specifier: workspace:^
-        version: link:../sdk
-      '@bcos-ts/service':
-        specifier: workspace:^
-        version: link:../service
-      '@bcos-ts/solidity':
-        specifier: workspace:^
-        version: link:../solidity
-      '@bcos-ts/storage-crud':
-        specifier: workspace:^
-        version: link:../storage-crud
-      '@bcos-ts/storage-sql':
-        specifier: workspace:^
-        version: link:../storage-sql
-      '@bcos-ts/web':
-        specifier: workspace:^
-        version: link:../web
-      '@harperfast/rocksdb-js':
-        specifier: 'catalog:'
-        version: 2.18.0
-      '@types/node':
-        specifier: 'catalog:'
-        version: 26.6.12
-      '@types/oidc-provider':
-        specifier: 'catalog:'
-        version: 9.16.1
-      ajv:
-        specifier: 'catalog:'
-        version: 8.21.0
-      axe-core:
-        specifier: 'catalog:'
-        version: 4.14.1
-      fast-check:
-        specifier: 'catalog:'
-        version: 5.0.1
-      mongodb:
-        specifier: 'catalog:'
-        version: 8.0.0
-      oidc-provider:
-        specifier: 'catalog:'
-        version: 9.16.4
-      playwright-core:
-        specifier: 'catalog:'
-        version: 1.66.1
-      solc:
-        specifier: 'catalog:'
-        version: 0.6.10
-      solc-latest:
-        specifier: 'catalog:'
-        version: solc@0.8.39(debug@4.4.3)
-
-  packages/indexer:
-    dependencies:
-      '@bcos-ts/common':
-        specifier: workspace:^
-        version: link:../common
-      '@bcos-ts/protocol':
-        specifier: workspace:^
-        version: link:../protocol
-      '@bcos-ts/secure-link':
-        specifier: workspace:^
-        version: link:../secure-link
-      '@bcos-ts/storage-crud':
-        specifier: workspace:^
-        version: link:../storage-crud
-    devDependencies:
-      '@bcos-ts/crypto':
-        specifier: workspace:^
-        version: link:../crypto
-      '@types/node':
-        specifier: 'catalog:'
-        version: 26.6.12
-
-  packages/ledger:
-    dependencies:
-      '@bcos-ts/common':
-        specifier: workspace:^
-        version: link:../common
-      '@bcos-ts/protocol':
-        specifier: workspace:^
-        version: link:../protocol
-    devDependencies:
-      '@bcos-ts/consensus':
-        specifier: workspace:^
-        version: link:../consensus
-      '@bcos-ts/crypto':
-        specifier: workspace:^
-        version: link:../crypto
-      '@bcos-ts/storage-crud':
-        specifier: workspace:^
-        version: link:../storage-crud
-      '@bcos-ts/testing':
-        specifier: workspace:^
-        version: link:../testing
-      '@types/node':
-        specifier: 'catalog:'
-        version: 26.6.12
-      fast-check:
-        specifier: 'catalog:'
-        version: 5.0.1
-      vitest:
-        specifier: 'catalog:'
-        version: 5.1.2(@opentelemetry/api@1.10.0)(@types/node@26.6.12)(vite@8.4.6(@types/node@26.6.12)(esbuild@0.28.2)(jiti@2.7.0)(tsx@4.23.18)(yaml@2.9.1))
-
-  packages/light-client:
-    dependencies:
-      '@bcos-ts/common':
-        specifier: workspace:^
-        version: link:../common
-      '@bcos-ts/protocol':
-        specifier: workspace:^
-        version: link:../protocol
-    devDependencies:
-      '@bcos-ts/crypto':
-        specifier: workspace:^
-        version: link:../crypto
-      '@types/node':
-        specifier: 'catalog:'
-        version: 26.6.12
-      fast-check:
-        specifier: 'catalog:'
-        version: 5.0.1
-
-  packages/network:
-    dependencies:
-      '@bcos-ts/common':
-        specifier: workspace:^
-        version: link:../common
-      '@bcos-ts/crypto':
-        specifier: workspace:^
-        version: link:../crypto
-      '@bcos-ts/protocol':
-        specifier: workspace:^
-        version: link:../protocol
-      '@bcos-ts/secure-link':
-        specifier: workspace:^
-        version: link:../secure-link
-    devDependencies:
-      '@bcos-ts/testing':
-        specifier: workspace:^
-        version: link:../testing
-      '@types/node':
-        specifier: 'catalog:'
-        version: 26.6.12
-      fast-check:
-        specifier: 'catalog:'
-        version: 5.0.1
-      snappyjs:
-        specifier: 'catalog:'
-        version: 0.7.0
-      vitest:
-        specifier: 'catalog:'
-        version: 5.1.2(@opentelemetry/api@1.10.0)(@types/node@26.6.12)(vite@8.4.6(@types/node@26.6.12)(esbuild@0.28.2)(jiti@2.7.0)(tsx@4.23.18)(yaml@2.9.1))
-
-  packages/node:
-    dependencies:
-      '@bcos-ts/chain-data':
-        specifier: workspace:^
-        version: link:../chain-data
-      '@bcos-ts/common':
-        specifier: workspace:^
-        version: link:../common
-      '@bcos-ts/consensus':
-        specifier: workspace:^
-        version: link:../consensus
-      '@bcos-ts/crypto':
-        specifier: workspace:^
-        version: link:../crypto
-      '@bcos-ts/documents':
-        specifier: workspace:^
-        version: link:../documents
-      '@bcos-ts/evm-adapter':
-        specifier: workspace:^
-        version: link:../evm-adapter
-      '@bcos-ts/evm-ethereumjs':
-        specifier: workspace:^
-        version: link:../evm-ethereumjs
-      '@bcos-ts/executor':
-        specifier: workspace:^
-        version: link:../executor
-      '@bcos-ts/indexer':
-        specifier: workspace:^
-        version: link:../indexer
-      '@bcos-ts/ledger':
-        specifier: workspace:^
-        version: link:../ledger
-      '@bcos-ts/network':
-        specifier: workspace:^
-        version: link:../network
-      '@bcos-ts/precompiled':
-        specifier: workspace:^
-        version: link:../precompiled
-      '@bcos-ts/privacy':
-        specifier: workspace:^
-        version: link:../privacy
-      '@bcos-ts/protocol':
-        specifier: workspace:^
-        version: link:../protocol
-      '@bcos-ts/rpc':
-        specifier: workspace:^
-        version: link:../rpc
-      '@bcos-ts/storage-crud':
-        specifier: workspace:^
-        version: link:../storage-crud
-      '@bcos-ts/storage-mongodb':
-        specifier: workspace:^
-        version: link:../storage-mongodb
-      '@bcos-ts/storage-sql':
-        specifier: workspace:^
-        version: link:../storage-sql
-      '@bcos-ts/telemetry':
-        specifier: workspace:^
-        version: link:../telemetry
-      '@bcos-ts/workers':
-        specifier: workspace:^
-        version: link:../workers
-    devDependencies:
-      '@bcos-ts/testing':
-        specifier: workspace:^
-        version: link:../testing
-      '@types/node':
-        specifier: 'catalog:'
-        version: 26.6.12
-      fast-check:
-        specifier: 'catalog:'
-        version: 5.0.1
-      viem:
-        specifier: 'catalog:'
-        version: 2.58.15(typescript@6.0.3)(zod@4.6.7)
-      vitest:
-        specifier: 'catalog:'
-        version: 5.1.2(@opentelemetry/api@1.10.0)(@types/node@26.6.12)(vite@8.4.6(@types/node@26.6.12)(esbuild@0.28.2)(jiti@2.7.0)(tsx@4.23.18)(yaml@2.9.1))
-
-  packages/precompiled:
-    dependencies:
-      '@bcos-ts/common':
-        specifier: workspace:^
-        version: link:../common
-      '@bcos-ts/protocol':
-        specifier: workspace:^
-        version: link:../protocol
-      acorn:
-        specifier: 'catalog:'
-        version: 8.19.2
-    devDependencies:
-      '@bcos-ts/crypto':
-        specifier: workspace:^
-        version: link:../crypto
-      '@bcos-ts/privacy':
-        specifier: workspace:^
-        version: link:../privacy
-      '@bcos-ts/storage-crud':
-        specifier: workspace:^
-        version: link:../storage-crud
-      '@types/node':
-        specifier: 'catalog:'
-        version: 26.6.12
-      fast-check:
-        specifier: 'catalog:'
-        version: 5.0.1
-      solc:
-        specifier: 'catalog:'
-        version: 0.6.10
-
-  packages/privacy:
-    dependencies:
-      '@bcos-ts/common':
-        specifier: workspace:^
-        version: link:../common
-      '@bcos-ts/crypto':
-        specifier: workspace:^
-        version: link:../crypto
-      '@bcos-ts/protocol':
-        specifier: workspace:^
-        version: link:../protocol
-      '@noble/curves':
-        specifier: 'catalog:'
-        version: 2.5.2
-    devDependencies:
-      '@types/node':
-        specifier: 'catalog:'
-        version: 26.6.12
-      fast-check:
-        specifier: 'catalog:'
-        version: 5.0.1
-      vite:
-        specifier: 'catalog:'
-        version: 8.4.6(@types/node@26.6.12)(esbuild@0.28.2)(jiti@2.7.0)(tsx@4.23.18)(yaml@2.9.1)
-
-  packages/protocol:
-    dependencies:
-      '@bcos-ts/common':
-        specifier: workspace:^
-        version: link:../common
-    devDependencies:
-      '@bcos-ts/crypto':
-        specifier: workspace:^
-        version: link:../crypto
-      '@ethereumjs/rlp':
-        specifier: 'catalog:'
-        version: 10.2.0
-      '@types/node':
-        specifier: 'catalog:'
-        version: 26.6.12
-      fast-check:
-        specifier: 'catalog:'
-        version: 5.0.1
-      vitest:
-        specifier: 'catalog:'
-        version: 5.1.2(@opentelemetry/api@1.10.0)(@types/node@26.6.12)(vite@8.4.6(@types/node@26.6.12)(esbuild@0.28.2)(jiti@2.7.0)(tsx@4.23.18)(yaml@2.9.1))
-
-  packages/provision:
-    dependencies:
-      '@bcos-ts/alliance':
-        specifier: workspace:^
-        version: link:../alliance
-      '@bcos-ts/chain-builder':
-        specifier: workspace:^
-        version: link:../chain-builder
-      '@bcos-ts/chain-data':
-        specifier: workspace:^
-        version: link:../chain-data
-      '@bcos-ts/common':
-        specifier: workspace:^
-        version: link:../common
-      '@bcos-ts/crypto':
-        specifier: workspace:^
-        version: link:../crypto
-      '@bcos-ts/node':
-        specifier: workspace:^
-        version: link:../node
-      '@bcos-ts/protocol':
-        specifier: workspace:^
-        version: link:../protocol
+        version: link:../../base/protocol
       '@bcos-ts/recovery':
         specifier: workspace:^
         version: link:../recovery
       '@bcos-ts/sdk':
         specifier: workspace:^
-        version: link:../sdk
+        version: link:../../clients/sdk
       '@bcos-ts/secure-link':
         specifier: workspace:^
-        version: link:../secure-link
+        version: link:../../base/secure-link
       '@bcos-ts/shell':
         specifier: workspace:^
-        version: link:../shell
+        version: link:../../clients/shell
     devDependencies:
       '@bcos-ts/rpc':
         specifier: workspace:^
-        version: link:../rpc
+        version: link:../../node-parts/rpc
       '@bcos-ts/solidity':
         specifier: workspace:^
-        version: link:../solidity
+        version: link:../../clients/solidity
       '@bcos-ts/storage-crud':
         specifier: workspace:^
-        version: link:../storage-crud
+        version: link:../../storage-crud
       '@types/node':
         specifier: 'catalog:'
         version: 26.6.12
 
-  packages/recovery:
+  packages/apps/recovery:
     dependencies:
       '@bcos-ts/chain-data':
         specifier: workspace:^
-        version: link:../chain-data
+        version: link:../../node-parts/chain-data
       '@bcos-ts/common':
         specifier: workspace:^
-        version: link:../common
+        version: link:../../base/common
       '@bcos-ts/crypto':
         specifier: workspace:^
-        version: link:../crypto
+        version: link:../../crypto
       '@bcos-ts/documents':
         specifier: workspace:^
-        version: link:../documents
+        version: link:../../node-parts/documents
       '@bcos-ts/ledger':
         specifier: workspace:^
-        version: link:../ledger
+        version: link:../../node-parts/ledger
       '@bcos-ts/node':
         specifier: workspace:^
-        version: link:../node
+        version: link:../../node
       '@bcos-ts/protocol':
         specifier: workspace:^
-        version: link:../protocol
+        version: link:../../base/protocol
       '@bcos-ts/sdk':
         specifier: workspace:^
-        version: link:../sdk
+        version: link:../../clients/sdk
       '@bcos-ts/service':
         specifier: workspace:^
         version: link:../service
       '@bcos-ts/shell':
         specifier: workspace:^
-        version: link:../shell
+        version: link:../../clients/shell
       '@bcos-ts/storage-crud':
         specifier: workspace:^
-        version: link:../storage-crud
+        version: link:../../storage-crud
       '@scure/bip39':
         specifier: 'catalog:'
         version: 2.5.0
@@ -1811,7 +936,7 @@ importers:
         version: link:../chain-builder
       '@bcos-ts/indexer':
         specifier: workspace:^
-        version: link:../indexer
+        version: link:../../node-parts/indexer
       '@bcos-ts/web':
         specifier: workspace:^
         version: link:../web
@@ -1822,198 +947,32 @@ importers:
         specifier: 'catalog:'
         version: 5.1.2(@opentelemetry/api@1.10.0)(@types/node@26.6.12)(vite@8.4.6(@types/node@26.6.12)(esbuild@0.28.2)(jiti@2.7.0)(tsx@4.23.18)(yaml@2.9.1))
 
-  packages/relay:
+  packages/apps/service:
     dependencies:
       '@bcos-ts/common':
         specifier: workspace:^
-        version: link:../common
+        version: link:../../base/common
       '@bcos-ts/crypto':
         specifier: workspace:^
-        version: link:../crypto
-      '@bcos-ts/light-client':
-        specifier: workspace:^
-        version: link:../light-client
-      '@bcos-ts/protocol':
-        specifier: workspace:^
-        version: link:../protocol
-      '@bcos-ts/sdk':
-        specifier: workspace:^
-        version: link:../sdk
-      '@bcos-ts/secure-link':
-        specifier: workspace:^
-        version: link:../secure-link
-      '@bcos-ts/shell':
-        specifier: workspace:^
-        version: link:../shell
-    devDependencies:
-      '@bcos-ts/node':
-        specifier: workspace:^
-        version: link:../node
-      '@bcos-ts/solidity':
-        specifier: workspace:^
-        version: link:../solidity
-      '@ethereumjs/common':
-        specifier: 'catalog:'
-        version: 10.2.0
-      '@ethereumjs/evm':
-        specifier: 'catalog:'
-        version: 10.2.0
-      '@ethereumjs/util':
-        specifier: 'catalog:'
-        version: 10.2.0
-      '@types/node':
-        specifier: 'catalog:'
-        version: 26.6.12
-
-  packages/rpc:
-    dependencies:
-      '@bcos-ts/common':
-        specifier: workspace:^
-        version: link:../common
-      '@bcos-ts/crypto':
-        specifier: workspace:^
-        version: link:../crypto
-      '@bcos-ts/protocol':
-        specifier: workspace:^
-        version: link:../protocol
-      '@bcos-ts/secure-link':
-        specifier: workspace:^
-        version: link:../secure-link
-      jose:
-        specifier: 'catalog:'
-        version: 6.3.1
-      ws:
-        specifier: 'catalog:'
-        version: 8.23.4
-    devDependencies:
-      '@bcos-ts/testing':
-        specifier: workspace:^
-        version: link:../testing
-      '@types/node':
-        specifier: 'catalog:'
-        version: 26.6.12
-      '@types/ws':
-        specifier: 'catalog:'
-        version: 8.18.2
-      ethers:
-        specifier: 'catalog:'
-        version: 6.18.0
-      fast-check:
-        specifier: 'catalog:'
-        version: 5.0.1
-      viem:
-        specifier: 'catalog:'
-        version: 2.58.15(typescript@6.0.3)(zod@4.6.7)
-
-  packages/sdk:
-    dependencies:
-      '@bcos-ts/common':
-        specifier: workspace:^
-        version: link:../common
-      '@bcos-ts/crypto':
-        specifier: workspace:^
-        version: link:../crypto
-      '@bcos-ts/light-client':
-        specifier: workspace:^
-        version: link:../light-client
-      '@bcos-ts/protocol':
-        specifier: workspace:^
-        version: link:../protocol
-      '@bcos-ts/secure-link':
-        specifier: workspace:^
-        version: link:../secure-link
-      ws:
-        specifier: 'catalog:'
-        version: 8.23.4
-    devDependencies:
-      '@bcos-ts/ledger':
-        specifier: workspace:^
-        version: link:../ledger
-      '@bcos-ts/network':
-        specifier: workspace:^
-        version: link:../network
-      '@bcos-ts/node':
-        specifier: workspace:^
-        version: link:../node
-      '@bcos-ts/precompiled':
-        specifier: workspace:^
-        version: link:../precompiled
-      '@bcos-ts/rpc':
-        specifier: workspace:^
-        version: link:../rpc
-      '@bcos-ts/storage-crud':
-        specifier: workspace:^
-        version: link:../storage-crud
-      '@types/node':
-        specifier: 'catalog:'
-        version: 26.6.12
-      '@types/ws':
-        specifier: 'catalog:'
-        version: 8.18.2
-      fast-check:
-        specifier: 'catalog:'
-        version: 5.0.1
-      solc:
-        specifier: 'catalog:'
-        version: 0.6.10
-      solc-latest:
-        specifier: 'catalog:'
-        version: solc@0.8.39(debug@4.4.3)
-      vite:
-        specifier: 'catalog:'
-        version: 8.4.6(@types/node@26.6.12)(esbuild@0.28.2)(jiti@2.7.0)(tsx@4.23.18)(yaml@2.9.1)
-
-  packages/secure-link:
-    dependencies:
-      '@bcos-ts/common':
-        specifier: workspace:^
-        version: link:../common
-      '@bcos-ts/crypto':
-        specifier: workspace:^
-        version: link:../crypto
-      '@bcos-ts/protocol':
-        specifier: workspace:^
-        version: link:../protocol
-      '@noble/hashes':
-        specifier: 'catalog:'
-        version: 2.5.1
-    devDependencies:
-      '@types/node':
-        specifier: 'catalog:'
-        version: 26.6.12
-      fast-check:
-        specifier: 'catalog:'
-        version: 5.0.1
-      vitest:
-        specifier: 'catalog:'
-        version: 5.1.2(@opentelemetry/api@1.10.0)(@types/node@26.6.12)(vite@8.4.6(@types/node@26.6.12)(esbuild@0.28.2)(jiti@2.7.0)(tsx@4.23.18)(yaml@2.9.1))
-
-  packages/service:
-    dependencies:
-      '@bcos-ts/common':
-        specifier: workspace:^
-        version: link:../common
-      '@bcos-ts/crypto':
-        specifier: workspace:^
-        version: link:../crypto
+        version: link:../../crypto
       '@bcos-ts/privacy':
         specifier: workspace:^
-        version: link:../privacy
+        version: link:../../base/privacy
       '@bcos-ts/protocol':
         specifier: workspace:^
-        version: link:../protocol
+        version: link:../../base/protocol
       '@bcos-ts/sdk':
         specifier: workspace:^
-        version: link:../sdk
+        version: link:../../clients/sdk
       '@bcos-ts/secure-link':
         specifier: workspace:^
-        version: link:../secure-link
+        version: link:../../base/secure-link
       '@bcos-ts/shell':
         specifier: workspace:^
-        version: link:../shell
+        version: link:../../clients/shell
       '@bcos-ts/storage-crud':
         specifier: workspace:^
-        version: link:../storage-crud
+        version: link:../../storage-crud
       '@exodus/bytes':
         specifier: 'catalog:'
         version: 1.16.0(@noble/hashes@2.5.1)
@@ -2041,16 +1000,16 @@ importers:
     devDependencies:
       '@bcos-ts/node':
         specifier: workspace:^
-        version: link:../node
+        version: link:../../node
       '@bcos-ts/rpc':
         specifier: workspace:^
-        version: link:../rpc
+        version: link:../../node-parts/rpc
       '@bcos-ts/solidity':
         specifier: workspace:^
-        version: link:../solidity
+        version: link:../../clients/solidity
       '@bcos-ts/testing':
         specifier: workspace:^
-        version: link:../testing
+        version: link:../../base/testing
       '@types/node':
         specifier: 'catalog:'
         version: 26.6.12
@@ -2058,23 +1017,541 @@ importers:
         specifier: 'catalog:'
         version: 5.1.2(@opentelemetry/api@1.10.0)(@types/node@26.6.12)(vite@8.4.6(@types/node@26.6.12)(esbuild@0.28.2)(jiti@2.7.0)(tsx@4.23.18)(yaml@2.9.1))
 
-  packages/shell:
+  packages/apps/simulation:
+    dependencies:
+      '@bcos-ts/common':
+        specifier: workspace:^
+        version: link:../../base/common
+      '@bcos-ts/consensus':
+        specifier: workspace:^
+        version: link:../../consensus
+      '@bcos-ts/ledger':
+        specifier: workspace:^
+        version: link:../../node-parts/ledger
+      '@bcos-ts/protocol':
+        specifier: workspace:^
+        version: link:../../base/protocol
+      '@bcos-ts/shell':
+        specifier: workspace:^
+        version: link:../../clients/shell
+      '@bcos-ts/testing':
+        specifier: workspace:^
+        version: link:../../base/testing
+    devDependencies:
+      '@bcos-ts/alliance':
+        specifier: workspace:^
+        version: link:../alliance
+      '@bcos-ts/crypto':
+        specifier: workspace:^
+        version: link:../../crypto
+      '@bcos-ts/network':
+        specifier: workspace:^
+        version: link:../../network
+      '@bcos-ts/node':
+        specifier: workspace:^
+        version: link:../../node
+      '@bcos-ts/recovery':
+        specifier: workspace:^
+        version: link:../recovery
+      '@bcos-ts/relay':
+        specifier: workspace:^
+        version: link:../../clients/relay
+      '@bcos-ts/rpc':
+        specifier: workspace:^
+        version: link:../../node-parts/rpc
+      '@bcos-ts/sdk':
+        specifier: workspace:^
+        version: link:../../clients/sdk
+      '@bcos-ts/service':
+        specifier: workspace:^
+        version: link:../service
+      '@types/node':
+        specifier: 'catalog:'
+        version: 26.6.12
+      vitest:
+        specifier: 'catalog:'
+        version: 5.1.2(@opentelemetry/api@1.10.0)(@types/node@26.6.12)(vite@8.4.6(@types/node@26.6.12)(esbuild@0.28.2)(jiti@2.7.0)(tsx@4.23.18)(yaml@2.9.1))
+
+  packages/apps/web:
+    dependencies:
+      '@bcos-ts/alliance':
+        specifier: workspace:^
+        version: link:../alliance
+      '@bcos-ts/common':
+        specifier: workspace:^
+        version: link:../../base/common
+      '@bcos-ts/crypto':
+        specifier: workspace:^
+        version: link:../../crypto
+      '@bcos-ts/indexer':
+        specifier: workspace:^
+        version: link:../../node-parts/indexer
+      '@bcos-ts/protocol':
+        specifier: workspace:^
+        version: link:../../base/protocol
+      '@bcos-ts/rpc':
+        specifier: workspace:^
+        version: link:../../node-parts/rpc
+      '@bcos-ts/sdk':
+        specifier: workspace:^
+        version: link:../../clients/sdk
+      '@bcos-ts/secure-link':
+        specifier: workspace:^
+        version: link:../../base/secure-link
+      '@bcos-ts/service':
+        specifier: workspace:^
+        version: link:../service
+      '@bcos-ts/shell':
+        specifier: workspace:^
+        version: link:../../clients/shell
+      '@bcos-ts/solidity':
+        specifier: workspace:^
+        version: link:../../clients/solidity
+      cookie:
+        specifier: 'catalog:'
+        version: 2.0.2
+      openid-client:
+        specifier: 'catalog:'
+        version: 6.9.1
+    devDependencies:
+      '@bcos-ts/chain-data':
+        specifier: workspace:^
+        version: link:../../node-parts/chain-data
+      '@bcos-ts/doctor':
+        specifier: workspace:^
+        version: link:../doctor
+      '@bcos-ts/node':
+        specifier: workspace:^
+        version: link:../../node
+      '@bcos-ts/privacy':
+        specifier: workspace:^
+        version: link:../../base/privacy
+      '@bcos-ts/storage-crud':
+        specifier: workspace:^
+        version: link:../../storage-crud
+      '@bcos-ts/testing':
+        specifier: workspace:^
+        version: link:../../base/testing
+      '@codemirror/commands':
+        specifier: 'catalog:'
+        version: 6.11.2
+      '@codemirror/language':
+        specifier: 'catalog:'
+        version: 6.13.1
+      '@codemirror/lint':
+        specifier: 'catalog:'
+        version: 6.9.8
+      '@codemirror/state':
+        specifier: 'catalog:'
+        version: 6.7.6
+      '@codemirror/view':
+        specifier: 'catalog:'
+        version: 6.44.5
+      '@lezer/highlight':
+        specifier: 'catalog:'
+        version: 1.2.5
+      '@types/node':
+        specifier: 'catalog:'
+        version: 26.6.12
+      playwright-core:
+        specifier: 'catalog:'
+        version: 1.66.1
+      preact:
+        specifier: 'catalog:'
+        version: 11.3.0
+      uplot:
+        specifier: 'catalog:'
+        version: 1.6.32
+      uqr:
+        specifier: 'catalog:'
+        version: 0.1.3
+      vite:
+        specifier: 'catalog:'
+        version: 8.4.6(@types/node@26.6.12)(esbuild@0.28.2)(jiti@2.7.0)(tsx@4.23.18)(yaml@2.9.1)
+
+  packages/base/common:
+    devDependencies:
+      '@types/node':
+        specifier: 'catalog:'
+        version: 26.6.12
+      fast-check:
+        specifier: 'catalog:'
+        version: 5.0.1
+      vitest:
+        specifier: 'catalog:'
+        version: 5.1.2(@opentelemetry/api@1.10.0)(@types/node@26.6.12)(vite@8.4.6(@types/node@26.6.12)(esbuild@0.28.2)(jiti@2.7.0)(tsx@4.23.18)(yaml@2.9.1))
+
+  packages/base/privacy:
     dependencies:
       '@bcos-ts/common':
         specifier: workspace:^
         version: link:../common
       '@bcos-ts/crypto':
         specifier: workspace:^
-        version: link:../crypto
+        version: link:../../crypto
       '@bcos-ts/protocol':
         specifier: workspace:^
         version: link:../protocol
+      '@noble/curves':
+        specifier: 'catalog:'
+        version: 2.5.2
+    devDependencies:
+      '@types/node':
+        specifier: 'catalog:'
+        version: 26.6.12
+      fast-check:
+        specifier: 'catalog:'
+        version: 5.0.1
+      vite:
+        specifier: 'catalog:'
+        version: 8.4.6(@types/node@26.6.12)(esbuild@0.28.2)(jiti@2.7.0)(tsx@4.23.18)(yaml@2.9.1)
+
+  packages/base/protocol:
+    dependencies:
+      '@bcos-ts/common':
+        specifier: workspace:^
+        version: link:../common
+    devDependencies:
+      '@bcos-ts/crypto':
+        specifier: workspace:^
+        version: link:../../crypto
+      '@ethereumjs/rlp':
+        specifier: 'catalog:'
+        version: 10.2.0
+      '@types/node':
+        specifier: 'catalog:'
+        version: 26.6.12
+      fast-check:
+        specifier: 'catalog:'
+        version: 5.0.1
+      vitest:
+        specifier: 'catalog:'
+        version: 5.1.2(@opentelemetry/api@1.10.0)(@types/node@26.6.12)(vite@8.4.6(@types/node@26.6.12)(esbuild@0.28.2)(jiti@2.7.0)(tsx@4.23.18)(yaml@2.9.1))
+
+  packages/base/secure-link:
+    dependencies:
+      '@bcos-ts/common':
+        specifier: workspace:^
+        version: link:../common
+      '@bcos-ts/crypto':
+        specifier: workspace:^
+        version: link:../../crypto
+      '@bcos-ts/protocol':
+        specifier: workspace:^
+        version: link:../protocol
+      '@noble/hashes':
+        specifier: 'catalog:'
+        version: 2.5.1
+    devDependencies:
+      '@types/node':
+        specifier: 'catalog:'
+        version: 26.6.12
+      fast-check:
+        specifier: 'catalog:'
+        version: 5.0.1
+      vitest:
+        specifier: 'catalog:'
+        version: 5.1.2(@opentelemetry/api@1.10.0)(@types/node@26.6.12)(vite@8.4.6(@types/node@26.6.12)(esbuild@0.28.2)(jiti@2.7.0)(tsx@4.23.18)(yaml@2.9.1))
+
+  packages/base/testing:
+    dependencies:
+      '@bcos-ts/common':
+        specifier: workspace:^
+        version: link:../common
+      '@bcos-ts/crypto':
+        specifier: workspace:^
+        version: link:../../crypto
+      '@bcos-ts/protocol':
+        specifier: workspace:^
+        version: link:../protocol
+      fast-check:
+        specifier: 'catalog:'
+        version: 5.0.1
+    devDependencies:
+      '@types/node':
+        specifier: 'catalog:'
+        version: 26.6.12
+      vitest:
+        specifier: 'catalog:'
+        version: 5.1.2(@opentelemetry/api@1.10.0)(@types/node@26.6.12)(vite@8.4.6(@types/node@26.6.12)(esbuild@0.28.2)(jiti@2.7.0)(tsx@4.23.18)(yaml@2.9.1))
+
+  packages/cli:
+    dependencies:
+      '@bcos-ts/alliance':
+        specifier: workspace:^
+        version: link:../apps/alliance
+      '@bcos-ts/bench':
+        specifier: workspace:^
+        version: link:../apps/bench
+      '@bcos-ts/chain-builder':
+        specifier: workspace:^
+        version: link:../apps/chain-builder
+      '@bcos-ts/chain-data':
+        specifier: workspace:^
+        version: link:../node-parts/chain-data
+      '@bcos-ts/common':
+        specifier: workspace:^
+        version: link:../base/common
+      '@bcos-ts/console':
+        specifier: workspace:^
+        version: link:../apps/console
+      '@bcos-ts/crypto':
+        specifier: workspace:^
+        version: link:../crypto
+      '@bcos-ts/dev-chain':
+        specifier: workspace:^
+        version: link:../clients/dev-chain
+      '@bcos-ts/doctor':
+        specifier: workspace:^
+        version: link:../apps/doctor
+      '@bcos-ts/documents':
+        specifier: workspace:^
+        version: link:../node-parts/documents
+      '@bcos-ts/indexer':
+        specifier: workspace:^
+        version: link:../node-parts/indexer
+      '@bcos-ts/light-client':
+        specifier: workspace:^
+        version: link:../clients/light-client
+      '@bcos-ts/node':
+        specifier: workspace:^
+        version: link:../node
+      '@bcos-ts/privacy':
+        specifier: workspace:^
+        version: link:../base/privacy
+      '@bcos-ts/protocol':
+        specifier: workspace:^
+        version: link:../base/protocol
+      '@bcos-ts/provision':
+        specifier: workspace:^
+        version: link:../apps/provision
+      '@bcos-ts/recovery':
+        specifier: workspace:^
+        version: link:../apps/recovery
+      '@bcos-ts/relay':
+        specifier: workspace:^
+        version: link:../clients/relay
+      '@bcos-ts/rpc':
+        specifier: workspace:^
+        version: link:../node-parts/rpc
+      '@bcos-ts/sdk':
+        specifier: workspace:^
+        version: link:../clients/sdk
+      '@bcos-ts/secure-link':
+        specifier: workspace:^
+        version: link:../base/secure-link
+      '@bcos-ts/service':
+        specifier: workspace:^
+        version: link:../apps/service
+      '@bcos-ts/shell':
+        specifier: workspace:^
+        version: link:../clients/shell
+      '@bcos-ts/simulation':
+        specifier: workspace:^
+        version: link:../apps/simulation
+      '@bcos-ts/solidity':
+        specifier: workspace:^
+        version: link:../clients/solidity
+      '@bcos-ts/storage-crud':
+        specifier: workspace:^
+        version: link:../storage-crud
+      '@bcos-ts/web':
+        specifier: workspace:^
+        version: link:../apps/web
+      commander:
+        specifier: 'catalog:'
+        version: 15.1.0
+      mongodb:
+        specifier: 'catalog:'
+        version: 8.0.0
+    devDependencies:
+      '@bcos-ts/testing':
+        specifier: workspace:^
+        version: link:../base/testing
+      '@types/node':
+        specifier: 'catalog:'
+        version: 26.6.12
+
+  packages/clients/dev-chain:
+    dependencies:
+      '@bcos-ts/common':
+        specifier: workspace:^
+        version: link:../../base/common
+      '@bcos-ts/crypto':
+        specifier: workspace:^
+        version: link:../../crypto
+      '@bcos-ts/executor':
+        specifier: workspace:^
+        version: link:../../node-parts/executor
+      '@bcos-ts/ledger':
+        specifier: workspace:^
+        version: link:../../node-parts/ledger
+      '@bcos-ts/node':
+        specifier: workspace:^
+        version: link:../../node
+      '@bcos-ts/protocol':
+        specifier: workspace:^
+        version: link:../../base/protocol
+      '@bcos-ts/rpc':
+        specifier: workspace:^
+        version: link:../../node-parts/rpc
+      '@bcos-ts/storage-crud':
+        specifier: workspace:^
+        version: link:../../storage-crud
+      '@bcos-ts/workers':
+        specifier: workspace:^
+        version: link:../../node-parts/workers
+    devDependencies:
+      '@bcos-ts/sdk':
+        specifier: workspace:^
+        version: link:../sdk
+      '@types/node':
+        specifier: 'catalog:'
+        version: 26.6.12
+      ethers:
+        specifier: 'catalog:'
+        version: 6.18.0
+      viem:
+        specifier: 'catalog:'
+        version: 2.58.15(typescript@6.0.3)(zod@4.6.7)
+
+  packages/clients/light-client:
+    dependencies:
+      '@bcos-ts/common':
+        specifier: workspace:^
+        version: link:../../base/common
+      '@bcos-ts/protocol':
+        specifier: workspace:^
+        version: link:../../base/protocol
+    devDependencies:
+      '@bcos-ts/crypto':
+        specifier: workspace:^
+        version: link:../../crypto
+      '@types/node':
+        specifier: 'catalog:'
+        version: 26.6.12
+      fast-check:
+        specifier: 'catalog:'
+        version: 5.0.1
+
+  packages/clients/relay:
+    dependencies:
+      '@bcos-ts/common':
+        specifier: workspace:^
+        version: link:../../base/common
+      '@bcos-ts/crypto':
+        specifier: workspace:^
+        version: link:../../crypto
+      '@bcos-ts/light-client':
+        specifier: workspace:^
+        version: link:../light-client
+      '@bcos-ts/protocol':
+        specifier: workspace:^
+        version: link:../../base/protocol
       '@bcos-ts/sdk':
         specifier: workspace:^
         version: link:../sdk
       '@bcos-ts/secure-link':
         specifier: workspace:^
-        version: link:../secure-link
+        version: link:../../base/secure-link
+      '@bcos-ts/shell':
+        specifier: workspace:^
+        version: link:../shell
+    devDependencies:
+      '@bcos-ts/node':
+        specifier: workspace:^
+        version: link:../../node
+      '@bcos-ts/solidity':
+        specifier: workspace:^
+        version: link:../solidity
+      '@ethereumjs/common':
+        specifier: 'catalog:'
+        version: 10.2.0
+      '@ethereumjs/evm':
+        specifier: 'catalog:'
+        version: 10.2.0
+      '@ethereumjs/util':
+        specifier: 'catalog:'
+        version: 10.2.0
+      '@types/node':
+        specifier: 'catalog:'
+        version: 26.6.12
+
+  packages/clients/sdk:
+    dependencies:
+      '@bcos-ts/common':
+        specifier: workspace:^
+        version: link:../../base/common
+      '@bcos-ts/crypto':
+        specifier: workspace:^
+        version: link:../../crypto
+      '@bcos-ts/light-client':
+        specifier: workspace:^
+        version: link:../light-client
+      '@bcos-ts/protocol':
+        specifier: workspace:^
+        version: link:../../base/protocol
+      '@bcos-ts/secure-link':
+        specifier: workspace:^
+        version: link:../../base/secure-link
+      ws:
+        specifier: 'catalog:'
+        version: 8.23.4
+    devDependencies:
+      '@bcos-ts/ledger':
+        specifier: workspace:^
+        version: link:../../node-parts/ledger
+      '@bcos-ts/network':
+        specifier: workspace:^
+        version: link:../../network
+      '@bcos-ts/node':
+        specifier: workspace:^
+        version: link:../../node
+      '@bcos-ts/precompiled':
+        specifier: workspace:^
+        version: link:../../precompiled
+      '@bcos-ts/rpc':
+        specifier: workspace:^
+        version: link:../../node-parts/rpc
+      '@bcos-ts/storage-crud':
+        specifier: workspace:^
+        version: link:../../storage-crud
+      '@types/node':
+        specifier: 'catalog:'
+        version: 26.6.12
+      '@types/ws':
+        specifier: 'catalog:'
+        version: 8.18.2
+      fast-check:
+        specifier: 'catalog:'
+        version: 5.0.1
+      solc:
+        specifier: 'catalog:'
+        version: 0.6.10
+      solc-latest:
+        specifier: 'catalog:'
+        version: solc@0.8.39(debug@4.4.3)
+      vite:
+        specifier: 'catalog:'
+        version: 8.4.6(@types/node@26.6.12)(esbuild@0.28.2)(jiti@2.7.0)(tsx@4.23.18)(yaml@2.9.1)
+
+  packages/clients/shell:
+    dependencies:
+      '@bcos-ts/common':
+        specifier: workspace:^
+        version: link:../../base/common
+      '@bcos-ts/crypto':
+        specifier: workspace:^
+        version: link:../../crypto
+      '@bcos-ts/protocol':
+        specifier: workspace:^
+        version: link:../../base/protocol
+      '@bcos-ts/sdk':
+        specifier: workspace:^
+        version: link:../sdk
+      '@bcos-ts/secure-link':
+        specifier: workspace:^
+        version: link:../../base/secure-link
       '@exodus/bytes':
         specifier: 'catalog:'
         version: 1.16.0(@noble/hashes@2.5.1)
@@ -2089,72 +1566,17 @@ importers:
         specifier: 'catalog:'
         version: 26.6.12
 
-  packages/simulation:
+  packages/clients/solidity:
     dependencies:
       '@bcos-ts/common':
         specifier: workspace:^
-        version: link:../common
-      '@bcos-ts/consensus':
-        specifier: workspace:^
-        version: link:../consensus
-      '@bcos-ts/ledger':
-        specifier: workspace:^
-        version: link:../ledger
-      '@bcos-ts/protocol':
-        specifier: workspace:^
-        version: link:../protocol
-      '@bcos-ts/shell':
-        specifier: workspace:^
-        version: link:../shell
-      '@bcos-ts/testing':
-        specifier: workspace:^
-        version: link:../testing
-    devDependencies:
-      '@bcos-ts/alliance':
-        specifier: workspace:^
-        version: link:../alliance
+        version: link:../../base/common
       '@bcos-ts/crypto':
         specifier: workspace:^
-        version: link:../crypto
-      '@bcos-ts/network':
-        specifier: workspace:^
-        version: link:../network
-      '@bcos-ts/node':
-        specifier: workspace:^
-        version: link:../node
-      '@bcos-ts/recovery':
-        specifier: workspace:^
-        version: link:../recovery
-      '@bcos-ts/relay':
-        specifier: workspace:^
-        version: link:../relay
-      '@bcos-ts/rpc':
-        specifier: workspace:^
-        version: link:../rpc
-      '@bcos-ts/sdk':
-        specifier: workspace:^
-        version: link:../sdk
-      '@bcos-ts/service':
-        specifier: workspace:^
-        version: link:../service
-      '@types/node':
-        specifier: 'catalog:'
-        version: 26.6.12
-      vitest:
-        specifier: 'catalog:'
-        version: 5.1.2(@opentelemetry/api@1.10.0)(@types/node@26.6.12)(vite@8.4.6(@types/node@26.6.12)(esbuild@0.28.2)(jiti@2.7.0)(tsx@4.23.18)(yaml@2.9.1))
-
-  packages/solidity:
-    dependencies:
-      '@bcos-ts/common':
-        specifier: workspace:^
-        version: link:../common
-      '@bcos-ts/crypto':
-        specifier: workspace:^
-        version: link:../crypto
+        version: link:../../crypto
       '@bcos-ts/protocol':
         specifier: workspace:^
-        version: link:../protocol
+        version: link:../../base/protocol
       '@bcos-ts/sdk':
         specifier: workspace:^
         version: link:../sdk
@@ -2193,24 +1615,21 @@ importers:
         specifier: 'catalog:'
         version: 5.0.1
 
-  packages/storage-crud:
+  packages/consensus:
     dependencies:
       '@bcos-ts/common':
         specifier: workspace:^
-        version: link:../common
+        version: link:../base/common
       '@bcos-ts/protocol':
         specifier: workspace:^
-        version: link:../protocol
-      classic-level:
-        specifier: 'catalog:'
-        version: 3.0.0
+        version: link:../base/protocol
     devDependencies:
       '@bcos-ts/crypto':
         specifier: workspace:^
         version: link:../crypto
       '@bcos-ts/testing':
         specifier: workspace:^
-        version: link:../testing
+        version: link:../base/testing
       '@types/node':
         specifier: 'catalog:'
         version: 26.6.12
@@ -2220,26 +1639,663 @@ importers:
       vitest:
         specifier: 'catalog:'
         version: 5.1.2(@opentelemetry/api@1.10.0)(@types/node@26.6.12)(vite@8.4.6(@types/node@26.6.12)(esbuild@0.28.2)(jiti@2.7.0)(tsx@4.23.18)(yaml@2.9.1))
-    optionalDependencies:
-      '@harperfast/rocksdb-js':
-        specifier: 'catalog:'
-        version: 2.18.0
 
-  packages/storage-mongodb:
+  packages/crypto:
     dependencies:
       '@bcos-ts/common':
         specifier: workspace:^
-        version: link:../common
+        version: link:../base/common
+      '@noble/ciphers':
+        specifier: 'catalog:'
+        version: 2.5.0
+      '@noble/curves':
+        specifier: 'catalog:'
+        version: 2.5.2
+      '@noble/hashes':
+        specifier: 'catalog:'
+        version: 2.5.1
+      secp256k1:
+        specifier: 'catalog:'
+        version: 5.0.2
+      tiny-secp256k1:
+        specifier: 'catalog:'
+        version: 2.2.5
+    devDependencies:
+      '@types/node':
+        specifier: 'catalog:'
+        version: 26.6.12
+      assemblyscript:
+        specifier: 'catalog:'
+        version: 0.28.21
+      fast-check:
+        specifier: 'catalog:'
+        version: 5.0.1
+      koffi:
+        specifier: 'catalog:'
+        version: 3.5.1
+      sm-crypto:
+        specifier: 'catalog:'
+        version: 0.5.8
+      sm-crypto-v2:
+        specifier: 'catalog:'
+        version: 1.15.1
+      vitest:
+        specifier: 'catalog:'
+        version: 5.1.2(@opentelemetry/api@1.10.0)(@types/node@26.6.12)(vite@8.4.6(@types/node@26.6.12)(esbuild@0.28.2)(jiti@2.7.0)(tsx@4.23.18)(yaml@2.9.1))
+
+  packages/e2e:
+    devDependencies:
+      '@bcos-ts/alliance':
+        specifier: workspace:^
+        version: link:../apps/alliance
+      '@bcos-ts/bench':
+        specifier: workspace:^
+        version: link:../apps/bench
+      '@bcos-ts/chain-builder':
+        specifier: workspace:^
+        version: link:../apps/chain-builder
+      '@bcos-ts/chain-data':
+        specifier: workspace:^
+        version: link:../node-parts/chain-data
+      '@bcos-ts/cli':
+        specifier: workspace:^
+        version: link:../cli
+      '@bcos-ts/common':
+        specifier: workspace:^
+        version: link:../base/common
+      '@bcos-ts/consensus':
+        specifier: workspace:^
+        version: link:../consensus
+      '@bcos-ts/console':
+        specifier: workspace:^
+        version: link:../apps/console
+      '@bcos-ts/crypto':
+        specifier: workspace:^
+        version: link:../crypto
+      '@bcos-ts/dev-chain':
+        specifier: workspace:^
+        version: link:../clients/dev-chain
+      '@bcos-ts/doctor':
+        specifier: workspace:^
+        version: link:../apps/doctor
+      '@bcos-ts/documents':
+        specifier: workspace:^
+        version: link:../node-parts/documents
+      '@bcos-ts/evm-adapter':
+        specifier: workspace:^
+        version: link:../evm-adapter
+      '@bcos-ts/evm-ethereumjs':
+        specifier: workspace:^
+        version: link:../node-parts/evm-ethereumjs
+      '@bcos-ts/executor':
+        specifier: workspace:^
+        version: link:../node-parts/executor
+      '@bcos-ts/indexer':
+        specifier: workspace:^
+        version: link:../node-parts/indexer
+      '@bcos-ts/ledger':
+        specifier: workspace:^
+        version: link:../node-parts/ledger
+      '@bcos-ts/light-client':
+        specifier: workspace:^
+        version: link:../clients/light-client
+      '@bcos-ts/network':
+        specifier: workspace:^
+        version: link:../network
+      '@bcos-ts/node':
+        specifier: workspace:^
+        version: link:../node
+      '@bcos-ts/precompiled':
+        specifier: workspace:^
+        version: link:../precompiled
+      '@bcos-ts/privacy':
+        specifier: workspace:^
+        version: link:../base/privacy
       '@bcos-ts/protocol':
         specifier: workspace:^
-        version: link:../protocol
+        version: link:../base/protocol
+      '@bcos-ts/provision':
+        specifier: workspace:^
+        version: link:../apps/provision
+      '@bcos-ts/relay':
+        specifier: workspace:^
+        version: link:../clients/relay
+      '@bcos-ts/rpc':
+        specifier: workspace:^
+        version: link:../node-parts/rpc
+      '@bcos-ts/sdk':
+        specifier: workspace:^
+        version: link:../clients/sdk
+      '@bcos-ts/secure-link':
+        specifier: workspace:^
+        version: link:../base/secure-link
+      '@bcos-ts/service':
+        specifier: workspace:^
+        version: link:../apps/service
+      '@bcos-ts/shell':
+        specifier: workspace:^
+        version: link:../clients/shell
+      '@bcos-ts/simulation':
+        specifier: workspace:^
+        version: link:../apps/simulation
+      '@bcos-ts/solidity':
+        specifier: workspace:^
+        version: link:../clients/solidity
       '@bcos-ts/storage-crud':
         specifier: workspace:^
         version: link:../storage-crud
+      '@bcos-ts/storage-mongodb':
+        specifier: workspace:^
+        version: link:../node-parts/storage-mongodb
+      '@bcos-ts/storage-sql':
+        specifier: workspace:^
+        version: link:../node-parts/storage-sql
+      '@bcos-ts/telemetry':
+        specifier: workspace:^
+        version: link:../node-parts/telemetry
+      '@bcos-ts/testing':
+        specifier: workspace:^
+        version: link:../base/testing
+      '@bcos-ts/web':
+        specifier: workspace:^
+        version: link:../apps/web
+      '@types/node':
+        specifier: 'catalog:'
+        version: 26.6.12
+      esbuild:
+        specifier: 'catalog:'
+        version: 0.28.2
+      ethers:
+        specifier: 'catalog:'
+        version: 6.18.0
+      playwright-core:
+        specifier: 'catalog:'
+        version: 1.66.1
+      solc-latest:
+        specifier: 'catalog:'
+        version: solc@0.8.39(debug@4.4.3)
+      viem:
+        specifier: 'catalog:'
+        version: 2.58.15(typescript@6.0.3)(zod@4.6.7)
+
+  packages/evm-adapter:
+    dependencies:
+      '@bcos-ts/common':
+        specifier: workspace:^
+        version: link:../base/common
+      '@bcos-ts/crypto':
+        specifier: workspace:^
+        version: link:../crypto
+      '@bcos-ts/executor':
+        specifier: workspace:^
+        version: link:../node-parts/executor
+      '@bcos-ts/protocol':
+        specifier: workspace:^
+        version: link:../base/protocol
+    devDependencies:
+      '@bcos-ts/precompiled':
+        specifier: workspace:^
+        version: link:../precompiled
+      '@bcos-ts/storage-crud':
+        specifier: workspace:^
+        version: link:../storage-crud
+      '@bcos-ts/testing':
+        specifier: workspace:^
+        version: link:../base/testing
+      '@ethereumjs/common':
+        specifier: 'catalog:'
+        version: 10.2.0
+      '@ethereumjs/evm':
+        specifier: 'catalog:'
+        version: 10.2.0
+      '@ethereumjs/util':
+        specifier: 'catalog:'
+        version: 10.2.0
+      '@types/node':
+        specifier: 'catalog:'
+        version: 26.6.12
+      esbuild:
+        specifier: 'catalog:'
+        version: 0.28.2
+      fast-check:
+        specifier: 'catalog:'
+        version: 5.0.1
+      solc:
+        specifier: 'catalog:'
+        version: 0.6.10
+      solc-0.4:
+        specifier: 'catalog:'
+        version: solc@0.4.25
+      solc-0.5:
+        specifier: 'catalog:'
+        version: solc@0.5.2
+      solc-0.8:
+        specifier: 'catalog:'
+        version: solc@0.8.19(debug@4.4.3)
+      solc-latest:
+        specifier: 'catalog:'
+        version: solc@0.8.39(debug@4.4.3)
+      vitest:
+        specifier: 'catalog:'
+        version: 5.1.2(@opentelemetry/api@1.10.0)(@types/node@26.6.12)(vite@8.4.6(@types/node@26.6.12)(esbuild@0.28.2)(jiti@2.7.0)(tsx@4.23.18)(yaml@2.9.1))
+
+  packages/fixtures:
+    devDependencies:
+      '@bcos-ts/alliance':
+        specifier: workspace:^
+        version: link:../apps/alliance
+      '@bcos-ts/chain-builder':
+        specifier: workspace:^
+        version: link:../apps/chain-builder
+      '@bcos-ts/cli':
+        specifier: workspace:^
+        version: link:../cli
+      '@bcos-ts/common':
+        specifier: workspace:^
+        version: link:../base/common
+      '@bcos-ts/consensus':
+        specifier: workspace:^
+        version: link:../consensus
+      '@bcos-ts/crypto':
+        specifier: workspace:^
+        version: link:../crypto
+      '@bcos-ts/evm-adapter':
+        specifier: workspace:^
+        version: link:../evm-adapter
+      '@bcos-ts/indexer':
+        specifier: workspace:^
+        version: link:../node-parts/indexer
+      '@bcos-ts/ledger':
+        specifier: workspace:^
+        version: link:../node-parts/ledger
+      '@bcos-ts/precompiled':
+        specifier: workspace:^
+        version: link:../precompiled
+      '@bcos-ts/relay':
+        specifier: workspace:^
+        version: link:../clients/relay
+      '@bcos-ts/sdk':
+        specifier: workspace:^
+        version: link:../clients/sdk
+      '@bcos-ts/service':
+        specifier: workspace:^
+        version: link:../apps/service
+      '@bcos-ts/solidity':
+        specifier: workspace:^
+        version: link:../clients/solidity
+      '@bcos-ts/storage-crud':
+        specifier: workspace:^
+        version: link:../storage-crud
+      '@bcos-ts/storage-sql':
+        specifier: workspace:^
+        version: link:../node-parts/storage-sql
+      '@bcos-ts/web':
+        specifier: workspace:^
+        version: link:../apps/web
+      '@harperfast/rocksdb-js':
+        specifier: 'catalog:'
+        version: 2.18.0
+      '@types/node':
+        specifier: 'catalog:'
+        version: 26.6.12
+      '@types/oidc-provider':
+        specifier: 'catalog:'
+        version: 9.16.1
+      ajv:
+        specifier: 'catalog:'
+        version: 8.21.0
+      axe-core:
+        specifier: 'catalog:'
+        version: 4.14.1
+      fast-check:
+        specifier: 'catalog:'
+        version: 5.0.1
+      mongodb:
+        specifier: 'catalog:'
+        version: 8.0.0
+      oidc-provider:
+        specifier: 'catalog:'
+        version: 9.16.4
+      playwright-core:
+        specifier: 'catalog:'
+        version: 1.66.1
+      solc:
+        specifier: 'catalog:'
+        version: 0.6.10
+      solc-latest:
+        specifier: 'catalog:'
+        version: solc@0.8.39(debug@4.4.3)
+
+  packages/network:
+    dependencies:
+      '@bcos-ts/common':
+        specifier: workspace:^
+        version: link:../base/common
+      '@bcos-ts/crypto':
+        specifier: workspace:^
+        version: link:../crypto
+      '@bcos-ts/protocol':
+        specifier: workspace:^
+        version: link:../base/protocol
+      '@bcos-ts/secure-link':
+        specifier: workspace:^
+        version: link:../base/secure-link
     devDependencies:
       '@bcos-ts/testing':
         specifier: workspace:^
-        version: link:../testing
+        version: link:../base/testing
+      '@types/node':
+        specifier: 'catalog:'
+        version: 26.6.12
+      fast-check:
+        specifier: 'catalog:'
+        version: 5.0.1
+      snappyjs:
+        specifier: 'catalog:'
+        version: 0.7.0
+      vitest:
+        specifier: 'catalog:'
+        version: 5.1.2(@opentelemetry/api@1.10.0)(@types/node@26.6.12)(vite@8.4.6(@types/node@26.6.12)(esbuild@0.28.2)(jiti@2.7.0)(tsx@4.23.18)(yaml@2.9.1))
+
+  packages/node:
+    dependencies:
+      '@bcos-ts/chain-data':
+        specifier: workspace:^
+        version: link:../node-parts/chain-data
+      '@bcos-ts/common':
+        specifier: workspace:^
+        version: link:../base/common
+      '@bcos-ts/consensus':
+        specifier: workspace:^
+        version: link:../consensus
+      '@bcos-ts/crypto':
+        specifier: workspace:^
+        version: link:../crypto
+      '@bcos-ts/documents':
+        specifier: workspace:^
+        version: link:../node-parts/documents
+      '@bcos-ts/evm-adapter':
+        specifier: workspace:^
+        version: link:../evm-adapter
+      '@bcos-ts/evm-ethereumjs':
+        specifier: workspace:^
+        version: link:../node-parts/evm-ethereumjs
+      '@bcos-ts/executor':
+        specifier: workspace:^
+        version: link:../node-parts/executor
+      '@bcos-ts/indexer':
+        specifier: workspace:^
+        version: link:../node-parts/indexer
+      '@bcos-ts/ledger':
+        specifier: workspace:^
+        version: link:../node-parts/ledger
+      '@bcos-ts/network':
+        specifier: workspace:^
+        version: link:../network
+      '@bcos-ts/precompiled':
+        specifier: workspace:^
+        version: link:../precompiled
+      '@bcos-ts/privacy':
+        specifier: workspace:^
+        version: link:../base/privacy
+      '@bcos-ts/protocol':
+        specifier: workspace:^
+        version: link:../base/protocol
+      '@bcos-ts/rpc':
+        specifier: workspace:^
+        version: link:../node-parts/rpc
+      '@bcos-ts/storage-crud':
+        specifier: workspace:^
+        version: link:../storage-crud
+      '@bcos-ts/storage-mongodb':
+        specifier: workspace:^
+        version: link:../node-parts/storage-mongodb
+      '@bcos-ts/storage-sql':
+        specifier: workspace:^
+        version: link:../node-parts/storage-sql
+      '@bcos-ts/telemetry':
+        specifier: workspace:^
+        version: link:../node-parts/telemetry
+      '@bcos-ts/workers':
+        specifier: workspace:^
+        version: link:../node-parts/workers
+    devDependencies:
+      '@bcos-ts/testing':
+        specifier: workspace:^
+        version: link:../base/testing
+      '@types/node':
+        specifier: 'catalog:'
+        version: 26.6.12
+      fast-check:
+        specifier: 'catalog:'
+        version: 5.0.1
+      viem:
+        specifier: 'catalog:'
+        version: 2.58.15(typescript@6.0.3)(zod@4.6.7)
+      vitest:
+        specifier: 'catalog:'
+        version: 5.1.2(@opentelemetry/api@1.10.0)(@types/node@26.6.12)(vite@8.4.6(@types/node@26.6.12)(esbuild@0.28.2)(jiti@2.7.0)(tsx@4.23.18)(yaml@2.9.1))
+
+  packages/node-parts/chain-data:
+    dependencies:
+      '@bcos-ts/common':
+        specifier: workspace:^
+        version: link:../../base/common
+      '@bcos-ts/consensus':
+        specifier: workspace:^
+        version: link:../../consensus
+      '@bcos-ts/crypto':
+        specifier: workspace:^
+        version: link:../../crypto
+      '@bcos-ts/ledger':
+        specifier: workspace:^
+        version: link:../ledger
+      '@bcos-ts/protocol':
+        specifier: workspace:^
+        version: link:../../base/protocol
+      '@bcos-ts/secure-link':
+        specifier: workspace:^
+        version: link:../../base/secure-link
+      '@bcos-ts/storage-crud':
+        specifier: workspace:^
+        version: link:../../storage-crud
+      aws4fetch:
+        specifier: 'catalog:'
+        version: 1.0.20
+      hyparquet-writer:
+        specifier: 'catalog:'
+        version: 0.17.0
+      saxen:
+        specifier: 'catalog:'
+        version: 11.2.0
+    devDependencies:
+      '@types/node':
+        specifier: 'catalog:'
+        version: 26.6.12
+      hyparquet:
+        specifier: 'catalog:'
+        version: 1.35.1
+      vitest:
+        specifier: 'catalog:'
+        version: 5.1.2(@opentelemetry/api@1.10.0)(@types/node@26.6.12)(vite@8.4.6(@types/node@26.6.12)(esbuild@0.28.2)(jiti@2.7.0)(tsx@4.23.18)(yaml@2.9.1))
+
+  packages/node-parts/documents:
+    dependencies:
+      '@bcos-ts/common':
+        specifier: workspace:^
+        version: link:../../base/common
+      '@bcos-ts/protocol':
+        specifier: workspace:^
+        version: link:../../base/protocol
+    devDependencies:
+      '@bcos-ts/crypto':
+        specifier: workspace:^
+        version: link:../../crypto
+      '@types/node':
+        specifier: 'catalog:'
+        version: 26.6.12
+      vitest:
+        specifier: 'catalog:'
+        version: 5.1.2(@opentelemetry/api@1.10.0)(@types/node@26.6.12)(vite@8.4.6(@types/node@26.6.12)(esbuild@0.28.2)(jiti@2.7.0)(tsx@4.23.18)(yaml@2.9.1))
+
+  packages/node-parts/evm-ethereumjs:
+    dependencies:
+      '@bcos-ts/common':
+        specifier: workspace:^
+        version: link:../../base/common
+      '@bcos-ts/protocol':
+        specifier: workspace:^
+        version: link:../../base/protocol
+      '@ethereumjs/common':
+        specifier: 'catalog:'
+        version: 10.2.0
+      '@ethereumjs/evm':
+        specifier: 'catalog:'
+        version: 10.2.0
+      '@ethereumjs/util':
+        specifier: 'catalog:'
+        version: 10.2.0
+    devDependencies:
+      '@bcos-ts/crypto':
+        specifier: workspace:^
+        version: link:../../crypto
+      '@bcos-ts/evm-adapter':
+        specifier: workspace:^
+        version: link:../../evm-adapter
+      '@bcos-ts/testing':
+        specifier: workspace:^
+        version: link:../../base/testing
+      '@types/node':
+        specifier: 'catalog:'
+        version: 26.6.12
+      vitest:
+        specifier: 'catalog:'
+        version: 5.1.2(@opentelemetry/api@1.10.0)(@types/node@26.6.12)(vite@8.4.6(@types/node@26.6.12)(esbuild@0.28.2)(jiti@2.7.0)(tsx@4.23.18)(yaml@2.9.1))
+
+  packages/node-parts/executor:
+    dependencies:
+      '@bcos-ts/common':
+        specifier: workspace:^
+        version: link:../../base/common
+      '@bcos-ts/protocol':
+        specifier: workspace:^
+        version: link:../../base/protocol
+    devDependencies:
+      fast-check:
+        specifier: 'catalog:'
+        version: 5.0.1
+      vitest:
+        specifier: 'catalog:'
+        version: 5.1.2(@opentelemetry/api@1.10.0)(@types/node@26.6.12)(vite@8.4.6(@types/node@26.6.12)(esbuild@0.28.2)(jiti@2.7.0)(tsx@4.23.18)(yaml@2.9.1))
+
+  packages/node-parts/indexer:
+    dependencies:
+      '@bcos-ts/common':
+        specifier: workspace:^
+        version: link:../../base/common
+      '@bcos-ts/protocol':
+        specifier: workspace:^
+        version: link:../../base/protocol
+      '@bcos-ts/secure-link':
+        specifier: workspace:^
+        version: link:../../base/secure-link
+      '@bcos-ts/storage-crud':
+        specifier: workspace:^
+        version: link:../../storage-crud
+    devDependencies:
+      '@bcos-ts/crypto':
+        specifier: workspace:^
+        version: link:../../crypto
+      '@types/node':
+        specifier: 'catalog:'
+        version: 26.6.12
+
+  packages/node-parts/ledger:
+    dependencies:
+      '@bcos-ts/common':
+        specifier: workspace:^
+        version: link:../../base/common
+      '@bcos-ts/protocol':
+        specifier: workspace:^
+        version: link:../../base/protocol
+    devDependencies:
+      '@bcos-ts/consensus':
+        specifier: workspace:^
+        version: link:../../consensus
+      '@bcos-ts/crypto':
+        specifier: workspace:^
+        version: link:../../crypto
+      '@bcos-ts/storage-crud':
+        specifier: workspace:^
+        version: link:../../storage-crud
+      '@bcos-ts/testing':
+        specifier: workspace:^
+        version: link:../../base/testing
+      '@types/node':
+        specifier: 'catalog:'
+        version: 26.6.12
+      fast-check:
+        specifier: 'catalog:'
+        version: 5.0.1
+      vitest:
+        specifier: 'catalog:'
+        version: 5.1.2(@opentelemetry/api@1.10.0)(@types/node@26.6.12)(vite@8.4.6(@types/node@26.6.12)(esbuild@0.28.2)(jiti@2.7.0)(tsx@4.23.18)(yaml@2.9.1))
+
+  packages/node-parts/rpc:
+    dependencies:
+      '@bcos-ts/common':
+        specifier: workspace:^
+        version: link:../../base/common
+      '@bcos-ts/crypto':
+        specifier: workspace:^
+        version: link:../../crypto
+      '@bcos-ts/protocol':
+        specifier: workspace:^
+        version: link:../../base/protocol
+      '@bcos-ts/secure-link':
+        specifier: workspace:^
+        version: link:../../base/secure-link
+      jose:
+        specifier: 'catalog:'
+        version: 6.3.1
+      ws:
+        specifier: 'catalog:'
+        version: 8.23.4
+    devDependencies:
+      '@bcos-ts/testing':
+        specifier: workspace:^
+        version: link:../../base/testing
+      '@types/node':
+        specifier: 'catalog:'
+        version: 26.6.12
+      '@types/ws':
+        specifier: 'catalog:'
+        version: 8.18.2
+      ethers:
+        specifier: 'catalog:'
+        version: 6.18.0
+      fast-check:
+        specifier: 'catalog:'
+        version: 5.0.1
+      viem:
+        specifier: 'catalog:'
+        version: 2.58.15(typescript@6.0.3)(zod@4.6.7)
+
+  packages/node-parts/storage-mongodb:
+    dependencies:
+      '@bcos-ts/common':
+        specifier: workspace:^
+        version: link:../../base/common
+      '@bcos-ts/protocol':
+        specifier: workspace:^
+        version: link:../../base/protocol
+      '@bcos-ts/storage-crud':
+        specifier: workspace:^
+        version: link:../../storage-crud
+    devDependencies:
+      '@bcos-ts/testing':
+        specifier: workspace:^
+        version: link:../../base/testing
       '@types/node':
         specifier: 'catalog:'
         version: 26.6.12
@@ -2253,17 +2309,17 @@ importers:
         specifier: 'catalog:'
         version: 5.1.2(@opentelemetry/api@1.10.0)(@types/node@26.6.12)(vite@8.4.6(@types/node@26.6.12)(esbuild@0.28.2)(jiti@2.7.0)(tsx@4.23.18)(yaml@2.9.1))
 
-  packages/storage-sql:
+  packages/node-parts/storage-sql:
     dependencies:
       '@bcos-ts/common':
         specifier: workspace:^
-        version: link:../common
+        version: link:../../base/common
       '@bcos-ts/protocol':
         specifier: workspace:^
-        version: link:../protocol
+        version: link:../../base/protocol
       '@bcos-ts/storage-crud':
         specifier: workspace:^
-        version: link:../storage-crud
+        version: link:../../storage-crud
       mysql2:
         specifier: 'catalog:'
         version: 3.27.0(@types/node@26.6.12)
@@ -2273,10 +2329,10 @@ importers:
     devDependencies:
       '@bcos-ts/crypto':
         specifier: workspace:^
-        version: link:../crypto
+        version: link:../../crypto
       '@bcos-ts/testing':
         specifier: workspace:^
-        version: link:../testing
+        version: link:../../base/testing
       '@types/node':
         specifier: 'catalog:'
         version: 26.6.12
@@ -2290,14 +2346,14 @@ importers:
         specifier: 'catalog:'
         version: 5.1.2(@opentelemetry/api@1.10.0)(@types/node@26.6.12)(vite@8.4.6(@types/node@26.6.12)(esbuild@0.28.2)(jiti@2.7.0)(tsx@4.23.18)(yaml@2.9.1))
 
-  packages/telemetry:
+  packages/node-parts/telemetry:
     dependencies:
       '@bcos-ts/common':
         specifier: workspace:^
-        version: link:../common
+        version: link:../../base/common
       '@bcos-ts/protocol':
         specifier: workspace:^
-        version: link:../protocol
+        version: link:../../base/protocol
       prom-client:
         specifier: 'catalog:'
         version: 15.1.3
@@ -2309,130 +2365,11 @@ importers:
         specifier: 'catalog:'
         version: 5.1.2(@opentelemetry/api@1.10.0)(@types/node@26.6.12)(vite@8.4.6(@types/node@26.6.12)(esbuild@0.28.2)(jiti@2.7.0)(tsx@4.23.18)(yaml@2.9.1))
 
-  packages/testing:
+  packages/node-parts/workers:
     dependencies:
       '@bcos-ts/common':
         specifier: workspace:^
-        version: link:../common
-      '@bcos-ts/crypto':
-        specifier: workspace:^
-        version: link:../crypto
-      '@bcos-ts/protocol':
-        specifier: workspace:^
-        version: link:../protocol
-      fast-check:
-        specifier: 'catalog:'
-        version: 5.0.1
-    devDependencies:
-      '@types/node':
-        specifier: 'catalog:'
-        version: 26.6.12
-      vitest:
-        specifier: 'catalog:'
-        version: 5.1.2(@opentelemetry/api@1.10.0)(@types/node@26.6.12)(vite@8.4.6(@types/node@26.6.12)(esbuild@0.28.2)(jiti@2.7.0)(tsx@4.23.18)(yaml@2.9.1))
-
-  packages/web:
-    dependencies:
-      '@bcos-ts/alliance':
-        specifier: workspace:^
-        version: link:../alliance
-      '@bcos-ts/common':
-        specifier: workspace:^
-        version: link:../common
-      '@bcos-ts/crypto':
-        specifier: workspace:^
-        version: link:../crypto
-      '@bcos-ts/indexer':
-        specifier: workspace:^
-        version: link:../indexer
-      '@bcos-ts/protocol':
-        specifier: workspace:^
-        version: link:../protocol
-      '@bcos-ts/rpc':
-        specifier: workspace:^
-        version: link:../rpc
-      '@bcos-ts/sdk':
-        specifier: workspace:^
-        version: link:../sdk
-      '@bcos-ts/secure-link':
-        specifier: workspace:^
-        version: link:../secure-link
-      '@bcos-ts/service':
-        specifier: workspace:^
-        version: link:../service
-      '@bcos-ts/shell':
-        specifier: workspace:^
-        version: link:../shell
-      '@bcos-ts/solidity':
-        specifier: workspace:^
-        version: link:../solidity
-      cookie:
-        specifier: 'catalog:'
-        version: 2.0.2
-      openid-client:
-        specifier: 'catalog:'
-        version: 6.9.1
-    devDependencies:
-      '@bcos-ts/chain-data':
-        specifier: workspace:^
-        version: link:../chain-data
-      '@bcos-ts/doctor':
-        specifier: workspace:^
-        version: link:../doctor
-      '@bcos-ts/node':
-        specifier: workspace:^
-        version: link:../node
-      '@bcos-ts/privacy':
-        specifier: workspace:^
-        version: link:../privacy
-      '@bcos-ts/storage-crud':
-        specifier: workspace:^
-        version: link:../storage-crud
-      '@bcos-ts/testing':
-        specifier: workspace:^
-        version: link:../testing
-      '@codemirror/commands':
-        specifier: 'catalog:'
-        version: 6.11.2
-      '@codemirror/language':
-        specifier: 'catalog:'
-        version: 6.13.1
-      '@codemirror/lint':
-        specifier: 'catalog:'
-        version: 6.9.8
-      '@codemirror/state':
-        specifier: 'catalog:'
-        version: 6.7.6
-      '@codemirror/view':
-        specifier: 'catalog:'
-        version: 6.44.5
-      '@lezer/highlight':
-        specifier: 'catalog:'
-        version: 1.2.5
-      '@types/node':
-        specifier: 'catalog:'
-        version: 26.6.12
-      playwright-core:
-        specifier: 'catalog:'
-        version: 1.66.1
-      preact:
-        specifier: 'catalog:'
-        version: 11.3.0
-      uplot:
-        specifier: 'catalog:'
-        version: 1.6.32
-      uqr:
-        specifier: 'catalog:'
-        version: 0.1.3
-      vite:
-        specifier: 'catalog:'
-        version: 8.4.6(@types/node@26.6.12)(esbuild@0.28.2)(jiti@2.7.0)(tsx@4.23.18)(yaml@2.9.1)
-
-  packages/workers:
-    dependencies:
-      '@bcos-ts/common':
-        specifier: workspace:^
-        version: link:../common
+        version: link:../../base/common
       '@bcos-ts/executor':
         specifier: workspace:^
         version: link:../executor
@@ -2441,10 +2378,10 @@ importers:
         version: link:../ledger
       '@bcos-ts/protocol':
         specifier: workspace:^
-        version: link:../protocol
+        version: link:../../base/protocol
       '@bcos-ts/storage-crud':
         specifier: workspace:^
-        version: link:../storage-crud
+        version: link:../../storage-crud
       '@bcos-ts/telemetry':
         specifier: workspace:^
         version: link:../telemetry
@@ -2452,6 +2389,69 @@ importers:
       '@types/node':
         specifier: 'catalog:'
         version: 26.6.12
+
+  packages/precompiled:
+    dependencies:
+      '@bcos-ts/common':
+        specifier: workspace:^
+        version: link:../base/common
+      '@bcos-ts/protocol':
+        specifier: workspace:^
+        version: link:../base/protocol
+      acorn:
+        specifier: 'catalog:'
+        version: 8.19.2
+    devDependencies:
+      '@bcos-ts/crypto':
+        specifier: workspace:^
+        version: link:../crypto
+      '@bcos-ts/privacy':
+        specifier: workspace:^
+        version: link:../base/privacy
+      '@bcos-ts/storage-crud':
+        specifier: workspace:^
+        version: link:../storage-crud
+      '@types/node':
+        specifier: 'catalog:'
+        version: 26.6.12
+      fast-check:
+        specifier: 'catalog:'
+        version: 5.0.1
+      solc:
+        specifier: 'catalog:'
+        version: 0.6.10
+
+  packages/storage-crud:
+    dependencies:
+      '@bcos-ts/common':
+        specifier: workspace:^
+        version: link:../base/common
+      '@bcos-ts/protocol':
+        specifier: workspace:^
+        version: link:../base/protocol
+      classic-level:
+        specifier: 'catalog:'
+        version: 3.0.0
+    devDependencies:
+      '@bcos-ts/crypto':
+        specifier: workspace:^
+        version: link:../crypto
+      '@bcos-ts/testing':
+        specifier: workspace:^
+        version: link:../base/testing
+      '@types/node':
+        specifier: 'catalog:'
+        version: 26.6.12
+      fast-check:
+        specifier: 'catalog:'
+        version: 5.0.1
+      vitest:
+        specifier: 'catalog:'
+        version: 5.1.2(@opentelemetry/api@1.10.0)(@types/node@26.6.12)(vite@8.4.6(@types/node@26.6.12)(esbuild@0.28.2)(jiti@2.7.0)(tsx@4.23.18)(yaml@2.9.1))
+    optionalDependencies:
+      '@harperfast/rocksdb-js':
+        specifier: 'catalog:'
+        version: 2.18.0
 
   tools:
     devDependencies:

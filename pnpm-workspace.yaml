@@ -1,5 +1,9 @@
 packages:
   - packages/*
+  - packages/apps/*
+  - packages/base/*
+  - packages/clients/*
+  - packages/node-parts/*
   - examples/*
   - tools
 

@@ -2,7 +2,7 @@ import { devNull, tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { defaultServerConditions } from 'vite'
 import { defineConfig, type TestProjectInlineConfiguration } from 'vitest/config'
-import { HANG_MS } from './packages/common/src/testing/until.ts'
+import { HANG_MS } from './packages/base/common/src/testing/until.ts'
 import { BUILT_FILES, builtCode } from './scripts/test-run/built-code.ts'
 import { findCompilerCache } from './scripts/test-run/compiler-cache.ts'
 import { selectFiles } from './scripts/test-run/selection.ts'
@@ -51,7 +51,7 @@ const projects: TestProjectInlineConfiguration[] = [
     extends: true,
     test: {
       name: 'packages',
-      include: ['packages/*/{src,test,programs}/**/*.test.ts'],
+      include: ['packages/**/*.test.ts'],
       exclude: [...excluded, REGISTRY, INSTALLATION],
       env: {
         ...NO_PUBLIC_AUTHORITIES,
@@ -68,7 +68,7 @@ const projects: TestProjectInlineConfiguration[] = [
         ...(isBuilt ? ['packages/e2e/test/support/bundle/bundled-threads.ts'] : []),
         'scripts/test-run/wait-for-alliance-lock.ts',
       ],
-      benchmark: { include: ['packages/*/bench/**/*.bench.ts'] },
+      benchmark: { include: ['packages/**/*.bench.ts'] },
     },
   },
   {
@@ -120,7 +120,7 @@ export default defineConfig({
     maxWorkers: 3,
     sequence: { sequencer: SlowestFirst },
     execArgv: COLLECTOR,
-    setupFiles: ['scripts/test-run/equal-bytes.ts', 'packages/common/test/property-seed.ts'],
+    setupFiles: ['scripts/test-run/equal-bytes.ts', 'packages/base/common/test/property-seed.ts'],
     // `start.sh` would give up on a node after 30 s, which a busy machine can need.
     env: { BCOS_TS_START_SECONDS: String(HANG_MS / 1000) },
     // These limits only end a test that hangs. A wait ends first, because it can say what it has waited for.

@@ -1,7 +1,7 @@
+import { parseGenesisFile } from '../../packages/base/protocol/src/ini/genesis-file.ts'
+import { IniFile, type IntegerRange } from '../../packages/base/protocol/src/ini/ini.ts'
 import { parseGroupConfig } from '../../packages/node/src/config/group-config.ts'
 import { parseNodeConfig } from '../../packages/node/src/config/node-config.ts'
-import { parseGenesisFile } from '../../packages/protocol/src/ini/genesis-file.ts'
-import { IniFile, type IntegerRange } from '../../packages/protocol/src/ini/ini.ts'
 import type { Outline } from './outline.ts'
 
 const NODE_ID = 'ab'.repeat(64)

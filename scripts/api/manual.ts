@@ -9,7 +9,8 @@ import { listSourceFiles } from '../source-files.ts'
 /** The text of each file, by its path from the root of the repository. */
 export type Manual = ReadonlyMap<string, string>
 
-const PAGE = /^(?:docs\/(?!adr\/).*|README|SECURITY|packages\/[^/]+\/README|examples\/.*)\.md$/
+const PAGE =
+  /^(?:docs\/(?!adr\/).*|README|SECURITY|packages\/(?:[^/]+\/){1,2}README|examples\/.*)\.md$/
 const EXAMPLE = /^examples\/.*\.(?:[cm]?[jt]s|tsx)$/
 /** A block, a span, or the hidden start of a program. */
 const CODE = /```[^]*?```|`[^`\n]+`|<!-- before[^]*?-->/g

@@ -1,6 +1,6 @@
 import { join } from 'node:path'
 import { commandOutline, consoleOutline } from '../../packages/cli/test/command-outline.ts'
-import { methods } from '../../packages/rpc/src/methods/index.ts'
+import { methods } from '../../packages/node-parts/rpc/src/methods/index.ts'
 import { configurationKeys } from './configuration-keys.ts'
 import { type Outline, outlineText } from './outline.ts'
 import type { PublicSources } from './public-types.ts'

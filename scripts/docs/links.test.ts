@@ -27,8 +27,9 @@ describe('the Markdown files of the repository', () => {
   })
 })
 
-/** A path in a code span that leads into the sources of a package or into the scripts, such as `rpc/src/access`. */
-const SOURCE_PATH = /`((?:packages\/|scripts\/|[a-z\d-]+\/(?:src|test|bench)\b)[\w./-]*)`/g
+/** A path in a code span that leads into the sources of a package or into the scripts, such as `node-parts/rpc/src/access`. */
+const SOURCE_PATH =
+  /`((?:packages\/|scripts\/|(?:[a-z\d-]+\/){1,2}(?:src|test|bench|programs)\b)[\w./-]*)`/g
 /** Such paths also lie in the folder of a node, in the reader's Hardhat project, and in the official SDK for Node.js. */
 const OF_OTHERS = /\.sh$|^scripts\/transfers\.ts$|^packages\/api\b/
 
@@ -50,7 +51,7 @@ it('the pages name only source files and folders that exist', () => {
   const missing = named.filter(({ page, path }) =>
     ['.', 'packages', posix.dirname(page)].every((start) => !known.has(posix.join(start, path))),
   )
-  expect(named).toContainEqual({ page: 'CONTRIBUTING.md', path: 'rpc/src/access' })
+  expect(named).toContainEqual({ page: 'CONTRIBUTING.md', path: 'node-parts/rpc/src/methods' })
   expect(missing).toEqual([])
 })
 

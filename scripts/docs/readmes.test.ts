@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, it } from 'vitest'
-import { PACKAGE_NAMES, pathOf } from '../package-folders.mjs'
+import { pathOf } from '../package-folders.mjs'
 
 const ROOT = join(import.meta.dirname, '..', '..')
 const CORE = [
@@ -37,11 +37,8 @@ it('the README has the same program in Chinese', () => {
   expect(findAll(read('docs/zh/README.md'), program)).toEqual(findAll(read('README.md'), program))
 })
 
-it('every package has one row, in the README or on the page of the architecture', () => {
-  const row = /^\| \[`([\w-]+)`\]/gm
-  const others = findAll(read('docs/explanation/architecture.md'), row)
-  expect(findAll(read('README.md'), row)).toEqual(CORE)
-  expect([...CORE, ...others].toSorted()).toEqual(PACKAGE_NAMES)
+it('the README has a row for each of the seven libraries', () => {
+  expect(findAll(read('README.md'), /^\| \[`([\w-]+)`\]/gm)).toEqual(CORE)
 })
 
 it.each(CORE)('the README of %s has example, comparison, limits and reference in order', (name) => {

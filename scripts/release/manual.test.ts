@@ -43,7 +43,7 @@ it('a program can export each result of a library without a type annotation', ()
     ),
     'Export the type from that entry, or from the entry through which a sibling package gives it',
   ).toEqual([
-    // The files of these two types in `protocol/src/ports` do not export them.
+    // The files of these two types in `base/protocol/src/ports` do not export them.
     '@bcos-ts/node chainContracts().native.open().objects: ObjectNumbering',
     '@bcos-ts/precompiled createNativeContracts().open().objects: ObjectNumbering',
     '@bcos-ts/storage-crud createBlockTables().copies: TableCopies',

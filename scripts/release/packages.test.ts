@@ -1,15 +1,13 @@
 import { execFileSync, spawnSync } from 'node:child_process'
-import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs'
+import { mkdtempSync, readFileSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { installEachAlone, loadFailures, typeErrors } from '../api/installed.ts'
 import { publicModules } from '../api/modules.ts'
 import { folderOf, pathOf } from '../package-folders.mjs'
-import { listSourceFiles } from '../source-files.ts'
 
 const ROOT = join(import.meta.dirname, '..', '..')
-const OTHER_PACKAGE = /(?<=from '(?:\.\.\/)+)[\w-]+(?=\/(?:src|test)\/)/g
 const names = [...new Set(publicModules().map(({ packageName }) => packageName))]
 const manifestIn = (folder: string) =>
   JSON.parse(readFileSync(join(folder, 'package.json'), 'utf8'))
@@ -56,20 +54,10 @@ it('the manifests have the fields that follow from their entries', () => {
   })
 })
 
-it('turbo builds all that the tests of one package import', () => {
-  const files = listSourceFiles(ROOT).filter((file) => /\/test\/.*\.ts$|\.test\.ts$/.test(file))
-  const importsOthers = (name: string): boolean => {
-    const built = new Set([name, 'testing'])
-    for (const one of built) for (const other of needs(one)) built.add(other)
-    return files
-      .filter((file) => file.startsWith(`${pathOf(name)}/`))
-      .flatMap((file) => readFileSync(join(ROOT, file), 'utf8').match(OTHER_PACKAGE) ?? [])
-      .some((other) => !built.has(other))
-  }
-  const buildsAll = (name: string): boolean => existsSync(join(folderOf(name), 'turbo.json'))
-  const remedy =
-    'Declare the other package. If that would close a circle, copy packages/sdk/turbo.json'
-  expect(names.filter(importsOthers), remedy).toEqual(names.filter(buildsAll))
+it('turbo builds every package before the tests of one, because fixtures can import any', () => {
+  const built = new Set(['cli', 'testing'])
+  for (const one of built) for (const other of needs(one)) built.add(other)
+  expect([...built].toSorted()).toEqual(names.toSorted())
 })
 
 it('no package depends on itself through others, not even for its tests', () => {

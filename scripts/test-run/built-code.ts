@@ -2,10 +2,10 @@ import { existsSync } from 'node:fs'
 import { dirname, resolve } from 'node:path'
 import type { Plugin } from 'vite'
 
-const SOURCE = /^(.*[/\\]packages[/\\][^/\\]+[/\\])src([/\\].*)\.ts$/
+const SOURCE = /^(.*[/\\]packages[/\\](?:[^/\\]+[/\\]){1,2}?)src([/\\].*)\.ts$/
 
 /** Built files of this repository. Node.js loads them itself. */
-export const BUILT_FILES: RegExp = /\/packages\/[^/]+\/dist\//
+export const BUILT_FILES: RegExp = /\/packages\/(?:[^/]+\/){1,2}dist\//
 
 /**
  * Gives a test the built file where it imports a source file. Built code is what users run. It also needs no transform,

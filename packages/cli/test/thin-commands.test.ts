@@ -3,7 +3,7 @@ import { expect, it } from 'vitest'
 
 const HOOK = `import { writeSync } from 'node:fs'
 export const load = (url, context, next) => (writeSync(1, url + '\\n'), next(url, context))`
-const HEAVY = /\/(?:packages\/(?:privacy|crypto|alliance|recovery)|classic-level|zod|@noble)\//
+const HEAVY = /\/(?:(?:privacy|crypto|alliance|recovery)\/dist|classic-level|zod|@noble)\//
 
 it('loads no prover, database, schema or cryptography for a command that calls the service', () => {
   const hook = `data:text/javascript,${encodeURIComponent(HOOK)}`

@@ -18,8 +18,8 @@ import {
 } from '@bcos-ts/storage-mongodb/internal'
 import { createSqlStorage } from '@bcos-ts/storage-sql'
 import { type DatabaseSystem, startDatabaseServer } from '@bcos-ts/testing/servers'
-import { mysqlDialect } from '../../storage-sql/src/mysql-dialect.ts'
-import { postgresDialect } from '../../storage-sql/src/postgres-dialect.ts'
+import { mysqlDialect } from '../../node-parts/storage-sql/src/mysql-dialect.ts'
+import { postgresDialect } from '../../node-parts/storage-sql/src/postgres-dialect.ts'
 
 const write = (line: string): void => void process.stdout.write(`${line}\n`)
 

@@ -3,8 +3,8 @@ import { execFileSync } from 'node:child_process'
 import { readFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import type { Measurement } from '../../../packages/bench/src/measurement.ts'
-import { calculatedPerSecond } from '../../../packages/bench/src/threads.ts'
+import type { Measurement } from '../../../packages/apps/bench/src/measurement.ts'
+import { calculatedPerSecond } from '../../../packages/apps/bench/src/threads.ts'
 import { reportFigures } from './report.mjs'
 
 const file = join(tmpdir(), 'bench.json')

@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, it } from 'vitest'
-import { COMMANDS } from '../../../packages/console/src/commands/index.ts'
-import { usageOf } from '../../../packages/console/src/parameter.ts'
+import { COMMANDS } from '../../../packages/apps/console/src/commands/index.ts'
+import { usageOf } from '../../../packages/apps/console/src/parameter.ts'
 import { addCommandTables, CONSOLE } from './console-page.ts'
 
 const page = addCommandTables(readFileSync(join(import.meta.dirname, '../../..', CONSOLE), 'utf8'))

@@ -2,9 +2,9 @@
  * The tables of the console's reference, made from its commands.
  * @module
  */
-import { type ConsoleCommand, THEMES } from '../../../packages/console/src/command.ts'
-import { COMMANDS } from '../../../packages/console/src/commands/index.ts'
-import { usageOf } from '../../../packages/console/src/parameter.ts'
+import { type ConsoleCommand, THEMES } from '../../../packages/apps/console/src/command.ts'
+import { COMMANDS } from '../../../packages/apps/console/src/commands/index.ts'
+import { usageOf } from '../../../packages/apps/console/src/parameter.ts'
 
 export const CONSOLE = 'docs/reference/console.md'
 

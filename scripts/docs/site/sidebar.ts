@@ -19,7 +19,7 @@ type Plan = readonly (readonly [name: string, contents: string, paths: RegExp])[
 const APPENDICES: Plan = [
   ['Errors', 'docs/reference/errors.md', /^docs\/reference\/errors\//],
   ['Protocol', 'docs/protocol/README.md', /^docs\/protocol\//],
-  ['Packages', 'docs/explanation/architecture.md', /^packages\/[^/]+\/README/],
+  ['Packages', 'packages/README.md', /^packages\/(?:[^/]+\/){0,2}README/],
   ['Examples', 'examples/README.md', /^examples\//],
   ['Decisions', 'docs/adr/README.md', /^docs\/adr\//],
   ['Project', 'README.md', /^(?!README)[A-Z]+\.md$/],

@@ -1,8 +1,9 @@
-// @module-tag system
-/** The programs of the released manual work with today's packages. `scripts/release/manual.test.ts` checks its names. */
 import { execFileSync, spawnSync } from 'node:child_process'
 import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
+// @module-tag system
+/** The programs of the released manual work with today's packages. `scripts/release/manual.test.ts` checks its names. */
+import { pathOf } from '@bcos-ts/fixtures/packages'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { type Block, blocksIn, blocksOf, ROOT } from './blocks.ts'
 import { QUICK_GUIDES } from './pages.ts'
@@ -36,8 +37,15 @@ const codeOf = (blocks: readonly Block[]): string =>
   JSON.stringify(blocks.map(({ code, marks, output }) => [code, [...marks], output]))
 
 /** Other tests run the code of today's page, so the gate needs only the pages that have changed. */
-const hasChanged = (page: string): boolean =>
-  !existsSync(join(ROOT, page)) || codeOf(blocksIn(page, released(page))) !== codeOf(blocksOf(page))
+function hasChanged(page: string): boolean {
+  const today = page.replace(/^packages\/(?:[^/]+\/)?([^/]+)(?=\/README)/, (_, name: string) =>
+    pathOf(name),
+  )
+  return (
+    !existsSync(join(ROOT, today)) ||
+    codeOf(blocksIn(page, released(page))) !== codeOf(blocksOf(today))
+  )
+}
 
 it.skipIf(!hasRelease)(`the released examples compile${note}`, async (test) => {
   const reader = await Reader.during(test)
@@ -73,7 +81,9 @@ describe.skipIf(!hasRelease)(`the released READMEs${note}`, () => {
   })
   afterAll(() => reader.shell.close())
 
-  for (const page of pages.filter((one) => /^(?:packages\/[^/]+\/)?README\.md$/.test(one))) {
+  for (const page of pages.filter((one) =>
+    /^(?:packages\/(?:[^/]+\/){1,2})?README\.md$/.test(one),
+  )) {
     const programs = blocksIn(page, released(page)).filter(({ language }) => language === 'ts')
     if (programs.length > 0)
       it(`runs ${page}`, { tags: hasChanged(page) ? [] : ['long'] }, () => reader.follow(programs))

@@ -1,7 +1,7 @@
 import { readFile } from 'node:fs/promises'
 import { join } from 'node:path'
+import { folderOf } from '@bcos-ts/fixtures/packages'
 import { collectSources, compileContract, openZeppelinSource } from '@bcos-ts/solidity'
-import { ROOT } from './blocks.ts'
 
 const MAIN = 'Page.sol'
 
@@ -9,7 +9,7 @@ const MAIN = 'Page.sol'
 export async function compileSolidity(code: string): Promise<void> {
   const { sources } = await collectSources(MAIN, async (unit) => {
     if (unit === MAIN) return { path: unit, text: code }
-    const path = join(ROOT, 'packages/relay/contracts', unit)
+    const path = join(folderOf('relay'), 'contracts', unit)
     return (await openZeppelinSource(unit)) ?? { path, text: await readFile(path, 'utf8') }
   })
   const contract = [...code.matchAll(/^(?:contract|interface) (\w+)/gm)].at(-1)?.[1]

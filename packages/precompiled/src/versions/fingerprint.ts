@@ -136,11 +136,11 @@ const usesThis = (value: unknown): boolean =>
 
 /** The folder of all packages of bcos-ts. In a checkout, it is not below `node_modules`. A bundle in CommonJS has no URL. */
 const OWN_PACKAGES = /^.*(?=precompiled\/(?:src|dist)\/)/.exec(import.meta.url)?.[0]
+/** The start of a path below `OWN_PACKAGES` that leads to the code of a package. In a checkout, most packages lie in a group. */
+const CODE_OF_PACKAGE = /^(?:(?:apps|base|clients|node-parts)\/)?[^/]+\/(?:src|dist)\//
 
 function isOfPackage(file: string): boolean {
   if (file === '' || file.startsWith('node:') || /[/\\]node_modules[/\\]/.test(file)) return true
   if (OWN_PACKAGES === undefined) return false
-  return (
-    file.startsWith(OWN_PACKAGES) && /^[^/]+\/(?:src|dist)\//.test(file.slice(OWN_PACKAGES.length))
-  )
+  return file.startsWith(OWN_PACKAGES) && CODE_OF_PACKAGE.test(file.slice(OWN_PACKAGES.length))
 }

@@ -9,7 +9,7 @@ import { dirname, join } from 'node:path'
 import threads, { type WorkerOptions } from 'node:worker_threads'
 import { expect } from 'vitest'
 
-const BUILT_PROGRAM = /\/packages\/[^/]+\/dist\/(?:.*\/)?([^/]+)\.js$/
+const BUILT_PROGRAM = /\/packages\/(?:[^/]+\/){1,2}dist\/(?:.*\/)?([^/]+)\.js$/
 /** The long tests of all other files start the threads as built, also those for SQL and MongoDB. */
 const MANY_THREADS = /\/(?:e2e|web)\/test\/|\/storage-sql\/test\/(?!same-rows)|\/shards\.test/
 const command = process.env['BCOS_TS_TEST_COMMAND']
