@@ -8,7 +8,11 @@ const profile: CpuProfile = {
   nodes: [
     { id: 1, callFrame: frame('(root)'), children: [2, 7, 8, 9] },
     { id: 2, callFrame: frame('onRequest', 'node:_http_server'), children: [3] },
-    { id: 3, callFrame: frame('handle', 'file:///x/packages/rpc/dist/json-rpc.js'), children: [4] },
+    {
+      id: 3,
+      callFrame: frame('handle', 'file:///x/packages/node-parts/rpc/dist/json-rpc.js'),
+      children: [4],
+    },
     {
       id: 4,
       callFrame: frame(

@@ -44,7 +44,7 @@ const PLACES: readonly (readonly [RegExp, string])[] = [
   [/^(?:node|cli)\//, 'node'],
 ]
 
-const OF_OURS = /(?:packages|@bcos-ts)\/([\w-]+)\/(?:src|dist)\/(.*)$/
+const OF_OURS = /(?:packages(?:\/[\w-]+)??|@bcos-ts)\/([\w-]+)\/(?:src|dist)\/(.*)$/
 const OF_STORAGE = /classic-level|abstract-level/
 const OF_NODE: readonly (readonly [RegExp, string])[] = [
   [/^node:_?http/, 'HTTP'],

@@ -5,6 +5,7 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import type { Measurement, ThreadTime } from './measurement.ts'
 
+/** The processor time that one thread of a node has used. */
 export interface ThreadUse {
   readonly name: string
   readonly cpuMs: number

@@ -56,7 +56,7 @@ export function rpbftOn(
   }
   return new PbftDriver({
     ...parts,
-    ...(skipsRotations && { variant: { ...parts.extension, rotation: lazy } }),
+    ...(skipsRotations && { variant: { ...parts.variant, rotation: lazy } }),
     options,
     ...(planted === undefined ? {} : { step: planted }),
   })
