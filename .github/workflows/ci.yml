@@ -76,7 +76,7 @@ jobs:
         with:
           micromamba-binary-path: /usr/local/bin/micromamba
           init-shell: none
-      # CONTRIBUTING.md describes the content of the archive. Without it, .ci/run skips these tests and says so.
+      # docs/explanation/tests.md describes the content of the archive. Without it, .ci/run skips these tests and says so.
       - name: Unpack Ethereum's state tests and schemas
         if: vars.ETHEREUM_TESTS_URL != ''
         shell: bash
