@@ -71,7 +71,8 @@ function must(code, what) {
   process.exit(code)
 }
 
-function installIfChanged() {
+/** Installs the dependencies, unless the lock file is the same as at the last installation. */
+export function installIfChanged() {
   const lock = createHash('sha256')
     .update(readFileSync(join(ROOT, 'pnpm-lock.yaml')))
     .digest('hex')
