@@ -16,7 +16,7 @@ import { TwoGroups } from '../test/transfer-support.ts'
 
 const file = process.argv[2]
 if (file === undefined)
-  throw new Error('Name the file, such as test/fixtures/members-0.5.0.json.br.')
+  throw new Error('Name the file, such as test/fixtures/members-0.6.0.json.br.')
 
 const extensions = genesisKeysOf(extensionsOfNewGroup(extensionsOf({ hasHiddenSettlement: true })))
 const accounts = { bank: [], shop: [], mill: [], spy: [] }

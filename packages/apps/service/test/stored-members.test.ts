@@ -16,7 +16,7 @@ import { TwoGroups } from './transfer-support.ts'
 
 const asset = 'coin1'
 
-describe.each(['0.4.0', '0.5.0', 'journal-format-3', 'cleared-prepayment'])(
+describe.each(['0.4.0', '0.5.0', 'journal-format-3', 'cleared-prepayment', '0.6.0'])(
   'the members of %s',
   { concurrent: false },
   (release) => {

@@ -1,5 +1,5 @@
 /** A sealer passes on what others have signed, and changes what no signature covers. Node 1 is under test. */
-import { concatBytes, toHex } from '@bcos-ts/common'
+import { concatBytes, fromHex, toHex } from '@bcos-ts/common'
 import {
   decodeBody,
   decodeEnvelope,
@@ -28,6 +28,7 @@ import {
 } from '@bcos-ts/protocol/internal'
 import { describe, expect, it } from 'vitest'
 import { modelTransaction } from '../src/model/transaction.ts'
+import stored from '../vectors/votes-with-view-proof.json' with { type: 'json' }
 import { Puppets } from './puppets.ts'
 
 const CHEATER = 3
@@ -126,6 +127,20 @@ describe('a forwarded view change', () => {
   })
 })
 
+/** The view changes that the node sends after it has started from a record of votes, as `author: view`. */
+async function requestsAfterStart(group: Puppets, record: Uint8Array): Promise<string[]> {
+  void group.cluster.disk(1).write('votes', record)
+  await group.pass(20)
+  group.cluster.crash(1)
+  group.cluster.start(1)
+  await group.pass(500)
+  return group
+    .payloads(PbftPacketType.packet, CHEATER)
+    .map((payload) => decodeBody(decodeEnvelope(payload).data))
+    .map((one) => `${one.index}: ${one.view}`)
+    .toSorted()
+}
+
 it('a node that has stored a view with more than 32 bits starts in the signed view, and proves it', async () => {
   const group = await withStranger()
   const view = 2 ** 32 + 9
@@ -134,19 +149,12 @@ it('a node that has stored a view with more than 32 bits starts in the signed vi
   )
   const votes = { height: 1, view, signed: FOREIGN_HASH, lock: undefined }
   const record = encodeVoteRecord({ sequence: 1, votes, viewRequests }, group.suite)
-  void group.cluster.disk(1).write('votes', record)
-  await group.pass(20)
-  group.cluster.crash(1)
-  group.cluster.start(1)
-  await group.pass(500)
-  const requests = group
-    .payloads(PbftPacketType.packet, CHEATER)
-    .map((payload) => decodeBody(decodeEnvelope(payload).data))
-  expect(requests.map((one) => `${one.index}: ${one.view}`).toSorted()).toEqual([
-    '0: 9',
-    '1: 9',
-    '2: 9',
-  ])
+  expect(await requestsAfterStart(group, record)).toEqual(['0: 9', '1: 9', '2: 9'])
+})
+
+it('a node proves its view from a record of votes of release 0.6.0', async () => {
+  const group = await withStranger()
+  expect(await requestsAfterStart(group, fromHex(stored.record))).toEqual(['0: 9', '1: 9', '2: 9'])
 })
 
 describe('a proposal', () => {

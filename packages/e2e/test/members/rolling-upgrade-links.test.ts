@@ -1,7 +1,7 @@
 // @module-tag platform
 /**
  * A drill for releases: two alliances of the previous release are upgraded member by member. Meanwhile they pay within a
- * group, between two groups and through a relay, and a payment waits for its approval.
+ * group, between two groups and through a relay, a payment waits for its approval, and an invoice is partly paid.
  */
 import { execFile } from 'node:child_process'
 import { writeFileSync } from 'node:fs'
@@ -69,6 +69,27 @@ async function openChannel(ends: readonly [Member, Member]): Promise<void> {
   ])
 }
 
+/** Release 0.5.0 takes an instalment of a confirmed invoice. 25 of 60 are paid. */
+async function payPartOfInvoice(creditor: Member, debtor: Member): Promise<void> {
+  writeFileSync(join(creditor.machine.folder, 'invoice.txt'), 'Goods')
+  const terms = '--number INV-7 --amount 60 --asset cny --due 2099-01-31 -g trade'
+  await type(creditor, `invoice send invoice.txt bank-b ${terms}`)
+  await eventually(() => type(debtor, 'invoice confirm 1 60 cny -g trade'))
+  await type(debtor, 'pay bank-a 25 cny --invoice INV-7 -g trade')
+}
+
+/** The step of the upgrade page: both sides see the invoice, and it ends for its rest, not for all of it. */
+async function endPartlyPaidInvoice(creditor: Member, debtor: Member): Promise<void> {
+  const listOf = (member: Member) => type(member, 'invoice list --partly-paid -g trade')
+  for (const member of [creditor, debtor]) expect(await listOf(member)).toContain('INV-7')
+  const repayment = await debtor.machine.run(...'invoice repay 1 -g trade'.split(' '))
+  expect(repayment.err).toContain('may be paid already')
+  await type(debtor, 'invoice repay 1 35 cny --rest -g trade')
+  await eventually(() => type(creditor, 'offer accept 1 35 cny -g trade'))
+  for (const member of [creditor, debtor])
+    await until('the invoice has ended', async () => !(await listOf(member)).includes('INV-7'))
+}
+
 async function requireSecondPerson(member: Member): Promise<void> {
   member.token = (await type(member, 'web alliance --add-token erp --role application')).trim()
   for (const name of ['ann', 'bo']) await member.addUser(name)
@@ -97,7 +118,7 @@ async function upgrade(member: Member): Promise<void> {
 }
 
 it.skipIf(!hasEarlierRelease || process.platform !== 'linux')(
-  `an upgrade from ${RELEASE} keeps an approval rule, a link between groups and a relay${note}`,
+  `an upgrade from ${RELEASE} keeps a partly paid invoice, an approval rule, a link between groups and a relay${note}`,
   { timeout: 900_000 },
   async () => {
     const alliance = await TestAlliance.open()
@@ -106,6 +127,7 @@ it.skipIf(!hasEarlierRelease || process.platform !== 'linux')(
     const [issuer, payer, partner] = members
     await linkGroups(issuer)
     await openChannel([issuer, partner])
+    await payPartOfInvoice(issuer, payer)
     await requireSecondPerson(payer)
     const small = { to: 'bank-a', asset: 'cny', amount: '1' }
     const large = { ...small, amount: '700' }
@@ -140,13 +162,14 @@ it.skipIf(!hasEarlierRelease || process.platform !== 'linux')(
     expect(await askLarge('after')).toMatchObject({ state: 'awaitingApproval' })
     await approveAsAnn(payer, (await askLarge('before')).approvalId)
     await payer.write('payments', large, 'before')
+    await endPartlyPaidInvoice(issuer, payer)
     const expectBalance = (member: Member, group: string, amount: number) =>
       eventually(async () => {
         const shown = await type(member, `balance -g ${group}`)
         expect(shown).toMatch(new RegExp(`\\s${amount.toLocaleString('en')}\\s`))
       })
-    await expectBalance(payer, 'trade', 9000 - 700 - 2 * load.rounds)
-    await expectBalance(issuer, 'trade', 700 + load.rounds)
+    await expectBalance(payer, 'trade', 9000 - 700 - 60 - 2 * load.rounds)
+    await expectBalance(issuer, 'trade', 700 + 60 + load.rounds)
     await expectBalance(issuer, 'retail', load.rounds)
     expect(await type(partner, 'relay balance')).toContain(` ${members.length} points`)
     expect(await type(issuer, 'asset links -g trade')).not.toContain('closed')
