@@ -937,9 +937,6 @@ importers:
       '@bcos-ts/indexer':
         specifier: workspace:^
         version: link:../../node-parts/indexer
-      '@bcos-ts/web':
-        specifier: workspace:^
-        version: link:../web
       '@types/node':
         specifier: 'catalog:'
         version: 26.6.12

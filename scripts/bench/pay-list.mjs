@@ -15,7 +15,7 @@ import { tmpdir } from 'node:os'
 import { join, resolve } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { parseArgs, promisify } from 'node:util'
-import { monotonicClock } from '../../packages/common/dist/internal.js'
+import { monotonicClock } from '../../packages/base/common/dist/internal.js'
 import { ROOT } from '../workspace.mjs'
 import { reportFigures } from './figures/report.mjs'
 

@@ -23,6 +23,7 @@ export interface PeerTopics {
   readonly statuses: ReadonlyMap<string, TopicStatus>
 }
 
+/** The topics of a neighbour that has sent no list yet. */
 export const NO_TOPICS: PeerTopics = { seq: 0, statuses: new Map() }
 
 /** A private topic, and the topic where its subscriber answers challenges. */

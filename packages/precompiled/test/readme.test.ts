@@ -1,4 +1,5 @@
 import { readFileSync } from 'node:fs'
+import { fileOf } from '@bcos-ts/fixtures/packages'
 import { counter } from '@bcos-ts/fixtures/precompiled/counter'
 import { expect, it } from 'vitest'
 import { interfacesOf } from '../src/index.ts'
@@ -8,6 +9,6 @@ const read = (path: string) => readFileSync(new URL(path, import.meta.url), 'utf
 it('the README has the contract that the tests use, and its Solidity text', () => {
   const readme = read('../README.md')
   const solidity = interfacesOf(counter)
-  expect(readme).toContain(read('./counter.ts'))
+  expect(readme).toContain(readFileSync(fileOf('fixtures', 'precompiled/counter.ts'), 'utf8'))
   expect(readme).toContain(solidity.slice(solidity.indexOf('///')))
 })

@@ -20,6 +20,7 @@ export const KEEP_OWNER = `keep_owner() {
     [ -z "$owner" ] || find "$@" -prune -user 0 -links 1 -exec chown -h "$owner" {} +
 }`
 
+/** How the scripts name and recognise a process that runs in the background. */
 export interface BackgroundProcess {
   /** The process's name in the scripts' messages. The shell expands it, so it may be an expression. */
   readonly name: string
@@ -78,6 +79,7 @@ export interface StartSteps {
   readonly seconds: number
 }
 
+/** The text of a script that starts the process, and waits until it is ready. */
 export function startProcessScript(started: BackgroundProcess, steps: StartSteps): string {
   const { remark, prepare, command, isReady, seconds } = steps
   return `#!/bin/sh

@@ -33,6 +33,7 @@ export type Wanted = Pick<CompileRequest, 'contract' | 'suite' | 'hasEthereum'>
 
 export type Compile = (request: CompileRequest) => Promise<CompiledContract>
 
+/** The user's folder of contracts. It keeps the contracts that it has compiled. */
 export class ContractFolder {
   readonly #folder: string
   readonly #compile: Compile

@@ -395,6 +395,7 @@ const TEXTS = {
 
 type Code = keyof typeof TEXTS | keyof typeof PRODUCTION_TEXTS
 
+/** The English text of each finding, by its code. */
 export const MESSAGES: Readonly<Record<Code, string>> = { ...TEXTS, ...PRODUCTION_TEXTS }
 
 /** A text of a finding, in a form that can be translated. */

@@ -28,6 +28,7 @@ const LIST_INTERVAL_MS = 50
 const FRAME_HEADER_BYTES = 16
 const HEARTBEAT = { protocolId: 2, packetType: 1 }
 
+/** The findings about the connections of a node to its configured peers. */
 export async function checkPeers(
   files: NodeFiles,
   running: RunningNodeView | undefined,

@@ -87,6 +87,7 @@ export function isAuthentic({ file, indexKey }: WriterKeys): boolean {
   return isHex(indexKey, BYTES) && file.tag === tagOf(file, indexKey)
 }
 
+/** The JSON text of a recovery file, with its checksum. */
 export function recoveryText(file: RecoveryFile): string {
   const use = 'Keep this file away from the machine. After a loss, run: bcos-ts recover FILE'
   return `${JSON.stringify({ format: FORMAT, use, ...file, checksum: checksumOf(file) }, undefined, 2)}\n`

@@ -131,6 +131,7 @@ async function openChannel(
   return { ...here, lightClient, channel: result }
 }
 
+/** The `Messenger` contract of a chain, called with the relay's account. */
 export function messengerOf({
   messenger,
   client,

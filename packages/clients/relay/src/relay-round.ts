@@ -14,6 +14,7 @@ import { followUpTo, limitsOf, type HeaderUpdate, verifiedHeight } from './follo
 import type { Route } from './routes.ts'
 import type { ChannelState, ContractCall, Limits, Progress } from './target-port.ts'
 
+/** How many messages and answers one round has delivered. */
 export interface RelayResult {
   readonly messages: number
   readonly answers: number

@@ -130,6 +130,7 @@ export abstract class TargetPort {
   }
 }
 
+/** The item of an ABI that has this name. Throws a `RangeError` if there is none. */
 export function functionOf(abi: readonly AbiItem[], name: string): AbiItem {
   const item = abi.find((one) => one.name === name)
   if (item === undefined) throw new RangeError(`no function ${name}`)

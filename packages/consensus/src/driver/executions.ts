@@ -23,6 +23,7 @@ interface Kept {
   readonly signature: Uint8Array | undefined
 }
 
+/** What a driver needs to execute proposals. */
 export interface ExecutionsInit extends WorkLimitParts {
   readonly suite: CryptoSuite
   readonly signer: Signer

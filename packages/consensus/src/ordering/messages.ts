@@ -41,6 +41,7 @@ export interface Message {
   readonly payload: Uint8Array
 }
 
+/** The type of an encoded message, without the flags in the same byte. */
 export const typeOf = (bytes: Uint8Array): number => bytes[0]! & ~(USES_BUNDLES | IS_TAGGED)
 
 /** Encodes a message between members. The payload is given in pieces, which saves a copy. */

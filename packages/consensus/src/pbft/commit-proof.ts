@@ -13,6 +13,7 @@ import type { VoteBinding } from './binding.ts'
 import { encodeBody } from './codec.ts'
 import type { SignedBody } from './messages.ts'
 
+/** Encodes the hash of a proposal with the commit votes for it. */
 export function encodeCommitProof({ proposalHash, commits }: CommitProof): Uint8Array {
   const bodies = commits.map((commit) => encodeBytes(encodeBody(commit)))
   return wrap(encodeBytes(fromHex(proposalHash)), encodeList(bodies))

@@ -5,7 +5,7 @@
  * | comment | meaning |
  * | --- | --- |
  * | `<!-- not run: REASON -->` | needs something that tests do not have |
- * | `<!-- run by NAME.test.ts -->` | another test of this folder runs it |
+ * | `<!-- run by NAME.test.ts -->` | another test runs it; the path starts in this folder |
  * | `<!-- file: PATH -->` | the reader saves it; an `ini` block changes that file |
  * | `<!-- exit code 1 -->` | of its last command |
  * | `<!-- slow -->` | runs in `npm run test:long`, with the other slow blocks of its page |

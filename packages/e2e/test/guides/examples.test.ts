@@ -8,7 +8,7 @@ import { ROOT } from './blocks.ts'
 
 const EXAMPLES = join(ROOT, 'examples')
 
-/** Run against networks of processes, in ../scenario.test.ts and supply-chain.test.ts. */
+/** Run against networks of processes, in ../consensus/scenario.test.ts and supply-chain.test.ts. */
 const NEED_A_CHAIN = /^(?:03|13)-/
 
 /** Its `start` runs the built files. */

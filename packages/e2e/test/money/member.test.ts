@@ -42,7 +42,7 @@ async function stepsLeftOut(steps: typeof TOUR): Promise<readonly string[]> {
 describe('whole members', () => {
   it('have a step for each procedure after a loss, and a place for each step', () => {
     const guide = read('../../docs/guides/when-something-is-lost.md')
-    const steps = readdirSync(join(PACKAGE, 'test/member/steps')).flatMap((file) =>
+    const steps = readdirSync(join(PACKAGE, 'test/money/member/steps')).flatMap((file) =>
       namesIn(read(`test/money/member/steps/${file}`), /(\w+): move\(/g),
     )
     expect(Object.keys(PROCEDURES)).toEqual(namesIn(guide, /^## (.+)/gm))

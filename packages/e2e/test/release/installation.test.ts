@@ -22,7 +22,7 @@ const GETTING_STARTED = guide('getting-started')
 /** The commands of each block that a guide leaves to this test. */
 const blocksFor = (page: string): readonly (readonly string[])[] =>
   blocksOf(page)
-    .filter(({ marks }) => marks.get('run by') === 'installation.test.ts')
+    .filter(({ marks }) => marks.get('run by') === '../release/installation.test.ts')
     .map(commandsOf)
 
 const [

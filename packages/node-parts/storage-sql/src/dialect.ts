@@ -8,6 +8,7 @@ import type { DatabaseAddress } from '@bcos-ts/storage-crud/server'
 
 /** A value of a result as bytes; `null` for a missing one. */
 export type Cell = ByteText | null
+/** The rows that a query returns, each as a list of its cells. */
 export type ResultRows = readonly (readonly Cell[])[]
 
 /**

@@ -12,6 +12,7 @@ const STRETCH_MAX = 16
 /** The length from which C++ nodes sort in several threads, so that the order of equal items is random. */
 const PARALLEL_FROM = 500
 
+/** Returns a sorted copy, in which equal items have the order that the C++ node gives them. */
 export function sortLikeReference<T>(given: readonly T[], compare: Compare<T>): T[] {
   const { length } = given
   if (length <= STRETCH_MAX || length >= PARALLEL_FROM) return given.toSorted(compare)

@@ -18,6 +18,7 @@ import {
 
 const NO_CONTRACT = '0'.repeat(40)
 
+/** What the members have agreed for one running group. */
 export interface AgreedGroup extends ClosedGroup {
   readonly number: number
   readonly name: string

@@ -29,6 +29,7 @@ interface Comparison {
   readonly isVersion2: boolean
 }
 
+/** The next votes that bring the members on the chain nearer to those in the alliance log. */
 export function memberSteps(comparison: Comparison): readonly MemberStep[] {
   const { wanted, present, actual } = comparison
   // Swap at most one sealing node at a time, because light clients can follow only one change of sealers per block.

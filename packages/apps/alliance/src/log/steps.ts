@@ -35,6 +35,7 @@ export type RuleStep =
    */
   | { readonly kind: 'firstOperator' }
 
+/** One transaction that brings the chain of a group nearer to the alliance log. */
 export type Step =
   | RuleStep
   /** Agrees to version 2 of the rules of closed groups. */

@@ -40,6 +40,7 @@ export async function neighboursIn(chain: string): Promise<readonly Neighbour[]>
   return found
 }
 
+/** The names of the entries of a folder, with numbers in their natural order. */
 export async function namesIn(folder: string): Promise<string[]> {
   const names = await readdir(folder).catch((error: unknown) => {
     throw new UnreadableFileError(folder, systemReasonOf(error), error)
@@ -52,6 +53,7 @@ export function isLoopback(host: string): boolean {
   return host === 'localhost' || host === '::1' || (isIP(host) === 4 && host.startsWith('127.'))
 }
 
+/** Whether a host is the loopback, or an address of a network interface of this machine. */
 export function isThisMachine(host: string): boolean {
   const addresses = Object.values(networkInterfaces()).flatMap((list) => list ?? [])
   return isLoopback(host) || addresses.some(({ address }) => address === host)

@@ -27,6 +27,7 @@ export function planOwner(settings: ChainSettings): Owner | undefined {
   return owner === undefined ? newOwner(settings) : { address: bareHex(owner), files: [] }
 }
 
+/** Generates the account of the owner, and plans its key file. */
 export function newOwner({ isGuomi, random }: Pick<ChainSettings, 'isGuomi' | 'random'>): Owner {
   const key = generateAccountKey(isGuomi ? 'sm2' : 'secp256k1', random)
   return { address: bareHex(addressOf(key)), files: [secretFile(OWNER_FILE, privateKeyToPem(key))] }

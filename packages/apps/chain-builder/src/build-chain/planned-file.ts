@@ -6,6 +6,7 @@ export interface PlannedFile {
   readonly mode: number
 }
 
+/** Plans a file that everybody can read. */
 export function dataFile(path: string, content: string | Uint8Array): PlannedFile {
   return { path, content, mode: 0o644 }
 }
@@ -15,6 +16,7 @@ export function secretFile(path: string, content: string | Uint8Array): PlannedF
   return { path, content, mode: 0o600 }
 }
 
+/** Plans a file that everybody can run, such as a script. */
 export function programFile(path: string, content: string | Uint8Array): PlannedFile {
   return { path, content, mode: 0o755 }
 }

@@ -17,6 +17,7 @@ import { containerPrelude, startContainerScript, stopContainerScript } from './c
 import { NODE, RUNNING } from './find-node.ts'
 import { type PlannedFile, programFile, within } from './planned-file.ts'
 
+/** The name of the script through which the other scripts start the command. */
 export const LAUNCHER = 'bcos-ts'
 
 /** A shell function that prints `config.ini` without Windows line ends and without the zero bytes of UTF-16. */

@@ -123,6 +123,7 @@ export const INVOICE_SUMS: Readonly<Record<keyof Api.InvoiceSums, z.ZodOptional<
   ),
 }
 
+/** The schema of the reason why an invoice has stopped an operation. */
 export const InvoiceStop: z.ZodType<Api.InvoiceStop> = answerOf(
   'InvoiceStop',
   'Why an invoice has stopped an operation. One that has not arrived has only its number and creditor.',

@@ -56,6 +56,7 @@ interface KeyOrigin {
   readonly refusal?: string | undefined
 }
 
+/** The accounts and viewing keys in the folder of a member. */
 export class Keys {
   /** The keys of auditors that the owner of the folder trusts, although the former ones have not agreed to them. */
   readonly acceptedAuditors: AcceptedAuditors

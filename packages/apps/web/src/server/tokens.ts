@@ -52,6 +52,7 @@ export function removeWebToken(dataFolder: string, name: string): Promise<void> 
   return new Tokens(dataFolder, systemRandom).remove(name)
 }
 
+/** The API tokens in the data folder of a web console. */
 export class Tokens {
   readonly #folder: string
   readonly #random: RandomSource

@@ -61,6 +61,7 @@ interface Restriction {
   readonly writers: readonly string[]
 }
 
+/** The compiled code of the vault, or of the contract that creates vaults, for a suite. */
 export function codeOf(contract: 'HiddenVault' | 'HiddenVaultMaker', suite: string): Uint8Array {
   return textToBytes(readBase64(VAULT_CODE[`${contract} ${suite}`] ?? '') ?? '')
 }

@@ -32,6 +32,7 @@ export interface PartnerInvitation {
   readonly deployment: string
 }
 
+/** Encodes an invitation as its line of text. */
 export function encodeInvitation({
   url,
   token,

@@ -109,6 +109,7 @@ export function requireLinked(headers: readonly BlockHeader[], suite: CryptoSuit
   }
 }
 
+/** Decodes one transaction of the evidence with its blocks. Throws if they do not fit together. */
 export function inclusionOf(given: EvidenceInclusion, suite: CryptoSuite): Inclusion {
   const blocks = signedBlocksOf(given, suite)
   const [header] = blocks.headers

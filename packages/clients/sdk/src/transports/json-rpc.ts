@@ -1,6 +1,7 @@
 import { InvalidAnswerError, RpcError } from '../errors.ts'
 import { readJson } from '../json/read.ts'
 
+/** The text of a JSON-RPC request. */
 export function requestText(method: string, params: readonly unknown[], id: number): string {
   return JSON.stringify({ jsonrpc: '2.0', id, method, params })
 }

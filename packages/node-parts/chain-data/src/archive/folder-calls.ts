@@ -13,6 +13,7 @@ import {
 } from '@bcos-ts/common/internal/files'
 import { missingMountOf } from './mount-table.ts'
 
+/** A call of a method of `FolderCalls`, as the process of the folder receives it. */
 export interface FolderRequest {
   readonly method: Exclude<keyof FolderCalls, 'answer'>
   readonly args: readonly unknown[]
@@ -38,6 +39,7 @@ const ignore =
 
 const statOf = (path: string) => stat(path).catch(ignore('ENOENT'))
 
+/** The operations on the files of one folder. */
 export class FolderCalls {
   readonly #root: string
   readonly #drafts = new Map<string, FileHandle>()

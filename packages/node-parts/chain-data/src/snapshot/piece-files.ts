@@ -39,6 +39,7 @@ export async function openPiece(hash: HashText, packed: Uint8Array): Promise<Uin
   return bytes
 }
 
+/** The pieces of snapshots in one folder, encrypted if there is a cipher. */
 export class PieceFiles {
   readonly #folder: string
   readonly #cipher: BackupCipher | undefined

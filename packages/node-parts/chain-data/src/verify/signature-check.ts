@@ -10,6 +10,7 @@ import { countSigners, quorumOf, toleratingCpp } from '@bcos-ts/protocol/interna
 export const signsBlocks = ({ consensusType, engine }: GenesisParameters): boolean =>
   consensusType !== 'raft' && engine === undefined
 
+/** Checks the signatures of blocks, one block after the other. */
 export class SignatureCheck {
   readonly #suite: CryptoSuite
   readonly #hints = new Map<number, NodeId>()

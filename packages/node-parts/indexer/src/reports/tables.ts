@@ -36,6 +36,7 @@ const withoutNul = (escape: string): string => (escape.endsWith('0') ? '\uFFFD' 
 const json = (value: unknown): string | null =>
   value === null ? null : limited(JSON.stringify(value).replaceAll(/\\(?:\\|u0000)/g, withoutNul))
 
+/** The report table with the transactions. */
 export const TRANSACTIONS: Table<IndexedTransaction> = {
   name: 'index_transactions',
   columns: {
@@ -186,6 +187,7 @@ export const CONTRACTS: Table<ContractRegistration & { readonly abi: readonly Ab
     ],
   }
 
+/** The report table with the changes of rows. */
 export const ROWS: Table<IndexedRowChange> = {
   name: 'index_rows',
   columns: {

@@ -42,6 +42,7 @@ const votesOf = (folder: string, group: number): string =>
 const holdFileOf = (folder: string, group: number): string =>
   join(votesOf(folder, group), LOST_VOTES_FILE)
 
+/** The files that guard a sole sealer, in the folder of a group's votes. */
 export const sealerFilesOf = (folder: string, group: number): SoleSealerFiles =>
   new SoleSealerFiles(votesOf(folder, group))
 

@@ -68,6 +68,7 @@ interface LostData {
   readonly hasLostVotes: boolean
 }
 
+/** Finds the groups whose blocks or documents the node of a member has lost. */
 export async function findLostData(run: Run): Promise<LostData> {
   const { folder, backup, losses, request, onProgress } = run
   onProgress('checking blocks and documents')

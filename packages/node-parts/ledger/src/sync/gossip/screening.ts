@@ -95,6 +95,7 @@ export interface ScreeningHost extends Pick<
   readonly refuse: (hash: HashText, hazard: Hazard | undefined) => void
 }
 
+/** Holds the transactions of clients back until their test execution has passed. */
 export class Screening {
   readonly #host: ScreeningHost
   readonly #passOn: (transaction: Transaction) => void
