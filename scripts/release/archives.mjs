@@ -1,10 +1,10 @@
+// Gives packages the form in which users get them: as archives, for a folder or for a registry, or as an installed command.
 import { execFileSync } from 'node:child_process'
 import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { isPlaceholder, repositoryAddress, sharedFields } from '../build/manifests.mjs'
 import { licencesIn } from '../build/notices.mjs'
-// Gives packages the form in which users get them: as archives, for a folder or for a registry, or as an installed command.
 import { folderOf, pathOf } from '../package-folders.mjs'
 import { copyPackage, manifestOf, neighboursOf, ROOT, run, SCOPE } from '../workspace.mjs'
 import { MANUAL, writeLinks } from './archive-links.mjs'
@@ -80,11 +80,16 @@ function licenceOf(name, own) {
 /**
  * A package by the name of its folder. `link` returns the specifier for the manifest of a sibling. By default it is the exact
  * version, because siblings use each other's internal entries. `repository` is the address for the manifest and the links.
+ * Without `hasLinks` the READMEs keep their links, which suits an installed command: the image's build has no `docs`.
  * Optional peers are left out, because pnpm would copy a package for each set of peers. Node.js finds them when the project
  * or another package has installed them. Those of `KEPT_PEERS` stay.
  */
 export function packageToPack(name, options = {}) {
-  const { link = ({ version }) => version, repository = repositoryAddress() } = options
+  const {
+    link = ({ version }) => version,
+    repository = repositoryAddress(),
+    hasLinks = true,
+  } = options
   const {
     devDependencies: _,
     scripts: __,
@@ -107,7 +112,7 @@ export function packageToPack(name, options = {}) {
     manifest,
     copy(folder) {
       copyPackage(name, folder)
-      writeLinks(folder, pathOf(name), repository)
+      if (hasLinks) writeLinks(folder, pathOf(name), repository)
       if (name === 'solidity') copyCompilers(join(folder, 'compilers'))
     },
   }
@@ -143,7 +148,8 @@ export function writePackage({ manifest, copy }, folder) {
 /** Fills the `node_modules` of the command from this checkout, without links. `peers` are optional peers to include. */
 export function copyModulesOfCommand(modules, peers = []) {
   const names = [...neighboursOf('cli')]
-  for (const name of names) writePackage(packageToPack(name), join(modules, SCOPE, name))
+  for (const name of names)
+    writePackage(packageToPack(name, { hasLinks: false }), join(modules, SCOPE, name))
   for (const [name, { folder, isOptional }] of lockedPackages(['cli', ...names], peers)) {
     if (folder === undefined && isOptional) continue
     if (folder === undefined) throw new Error(`${name} is not installed: run "pnpm install"`)

@@ -20,7 +20,7 @@ if (prefix === undefined || existsSync(join(prefix, COMMAND))) {
 }
 
 if (values['no-build'] !== true) ensureBuilt()
-writePackage(packageToPack('cli'), join(prefix, COMMAND))
+writePackage(packageToPack('cli', { hasLinks: false }), join(prefix, COMMAND))
 // Keys in an HSM need koffi, which nobody can add to a running container.
 copyModulesOfCommand(join(prefix, COMMAND, 'node_modules'), ['koffi'])
 chmodSync(join(prefix, MAIN), 0o755)

@@ -1,7 +1,7 @@
+// The packages of others that ours need at run time, as pnpm-lock.yaml has them. These are the versions that the tests run with.
 import { existsSync, readFileSync, realpathSync } from 'node:fs'
 import { createRequire } from 'node:module'
 import { join } from 'node:path'
-// The packages of others that ours need at run time, as pnpm-lock.yaml has them. These are the versions that the tests run with.
 import { folderOf, pathOf } from '../package-folders.mjs'
 import { manifestOf, ROOT, SCOPE } from '../workspace.mjs'
 

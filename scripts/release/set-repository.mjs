@@ -1,6 +1,6 @@
+// `node scripts/release/set-repository.mjs URL`: writes the address of the repository into all published manifests.
 import { join } from 'node:path'
 import { parseAddress, readJson, sharedFields, writeJson } from '../build/manifests.mjs'
-// `node scripts/release/set-repository.mjs URL`: writes the address of the repository into all published manifests.
 import { folderOf, pathOf } from '../package-folders.mjs'
 import { manifestOf, publicPackages, ROOT } from '../workspace.mjs'
 

@@ -1,23 +1,44 @@
-// @module-tag system
-/** The command of the Dockerfile, without a container. */
 import { execFileSync, spawnSync } from 'node:child_process'
-import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import {
+  cpSync,
+  mkdirSync,
+  mkdtempSync,
+  readFileSync,
+  rmSync,
+  symlinkSync,
+  writeFileSync,
+} from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
+// @module-tag system
+/** The command of the Dockerfile, without a container. */
+import { ROOT } from '@bcos-ts/fixtures/packages'
 import { COMPILERS } from '@bcos-ts/solidity/internal'
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import { installedPackages, isLocked } from './untested-packages.ts'
 
-const ROOT = join(import.meta.dirname, '..', '..', '..', '..')
 const SCRIPT = 'scripts/release/install-command.mjs'
 const prefix = mkdtempSync(join(tmpdir(), 'bcos-ts-image-'))
+const context = join(prefix, 'context')
 const command = join(prefix, 'lib/node_modules/@bcos-ts/cli')
 const env = { PATH: process.env['PATH'] }
 
 const install = () =>
-  execFileSync(process.execPath, [SCRIPT, prefix, '--no-build'], { cwd: ROOT, stdio: 'pipe' })
+  execFileSync(process.execPath, [SCRIPT, prefix, '--no-build'], { cwd: context, stdio: 'pipe' })
 
-beforeAll(() => void install())
+/** Gives the script only what `.dockerignore` admits, with this checkout's installation and build. The scripts find the root from their own place, so they are copied. */
+function makeContext(): void {
+  const admitted = readFileSync(join(ROOT, '.dockerignore'), 'utf8').match(/(?<=^!).+/gm) ?? []
+  mkdirSync(context)
+  for (const name of [...admitted, 'node_modules'])
+    if (name === 'scripts') cpSync(join(ROOT, name), join(context, name), { recursive: true })
+    else symlinkSync(join(ROOT, name), join(context, name))
+}
+
+beforeAll(() => {
+  makeContext()
+  install()
+})
 afterAll(() => rmSync(prefix, { recursive: true }))
 
 it('is all that fills the image', () => {
