@@ -12,6 +12,6 @@ if (existsSync(new URL('../dist/run-process.js', import.meta.url))) {
   const { runProcess } = await import('../dist/run-process.js')
   await runProcess()
 } else {
-  process.stderr.write('bcos-ts is not built yet: run "pnpm install" and "pnpm build" first\n')
+  process.stderr.write('bcos-ts is not built yet: run "npm run build" first\n')
   process.exitCode = 1
 }
