@@ -1,27 +1,21 @@
-import { join } from 'node:path'
 /** The interfaces and ABIs that `@bcos-ts/solidity` ships. `vitest -u` writes them. */
+import { join } from 'node:path'
 import { folderOf } from '@bcos-ts/fixtures/packages'
 import { nativeCrypto } from '@bcos-ts/fixtures/precompiled/world'
 import { createPrivacyVerifier, createHiddenTransferVerifier } from '@bcos-ts/privacy'
 import { expect, it } from 'vitest'
-import { documents } from '../src/closed-group/documents.ts'
-import { groupMembers } from '../src/closed-group/group-members.ts'
-import { successors } from '../src/closed-group/successors.ts'
+import { contractsOfExtensions } from '../src/built-in.ts'
 import { tableObjects } from '../src/contracts/table-objects.ts'
 import {
   abiOf,
   builtInContracts,
-  ethereumBalances,
   hiddenTransferContracts,
   interfacesOf,
   nativeAddress,
 } from '../src/index.ts'
 
 const all = [
-  ethereumBalances,
-  groupMembers,
-  documents,
-  successors,
+  ...contractsOfExtensions,
   ...builtInContracts(nativeCrypto(), createPrivacyVerifier()),
   ...hiddenTransferContracts(createHiddenTransferVerifier()),
   ...tableObjects,
