@@ -1,3 +1,5 @@
+// Runs after an installation in this folder. In a checkout it makes `npx bcos-ts` work. In the temporary clone that npm makes
+// for `npm install git+…` it builds the command, together with all that it needs.
 import {
   chmodSync,
   existsSync,
@@ -8,8 +10,6 @@ import {
   writeFileSync,
 } from 'node:fs'
 import { basename, join } from 'node:path'
-// Runs after an installation in this folder. In a checkout it makes `npx bcos-ts` work. In the temporary clone that npm makes
-// for `npm install git+…` it builds the command, together with all that it needs.
 import { folderOf } from './package-folders.mjs'
 import { copyModulesOfCommand } from './release/archives.mjs'
 import { ensureBuilt } from './workspace.mjs'

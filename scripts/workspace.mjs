@@ -1,3 +1,4 @@
+// Brings a checkout into a state in which it runs, and says what it does on the way.
 import { spawnSync } from 'node:child_process'
 import { createHash } from 'node:crypto'
 import {
@@ -11,7 +12,6 @@ import {
 } from 'node:fs'
 import { createRequire } from 'node:module'
 import { dirname, isAbsolute, join } from 'node:path'
-// Brings a checkout into a state in which it runs, and says what it does on the way.
 import { folderOf, PACKAGE_NAMES } from './package-folders.mjs'
 
 export const ROOT = join(import.meta.dirname, '..')

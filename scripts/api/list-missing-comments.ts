@@ -1,5 +1,5 @@
-import { join } from 'node:path'
 // `pnpm docs:comments [PACKAGE …]`: lists the exports of entry files that have no doc comment, by file.
+import { join } from 'node:path'
 import { pathOf } from '../package-folders.mjs'
 import { missingComments } from './missing-comments.ts'
 import { publicSources } from './public-types.ts'

@@ -1,8 +1,8 @@
+// Writes `dist` of the named packages, or of all: node scripts/build/build-code.mjs [NAME …]
+// One process builds all packages several times faster than turbo, which starts one for each.
 import { createHash } from 'node:crypto'
 import { existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-// Writes `dist` of the named packages, or of all: node scripts/build/build-code.mjs [NAME …]
-// One process builds all packages several times faster than turbo, which starts one for each.
 import { folderOf } from '../package-folders.mjs'
 import { manifestOf, neighboursOf, publicPackages, ROOT, run } from '../workspace.mjs'
 import { chunksOf } from './chunks.mjs'

@@ -1,7 +1,7 @@
-import { isAbsolute, join } from 'node:path'
 // Copies built packages into CommonJS, for loaders that cannot require an ES module, such as that of Jest. An entry
 // asks for that with the condition `require`. Node.js and bundlers take `module-sync` and `module` there, so that they
 // load each package once, however it is imported.
+import { isAbsolute, join } from 'node:path'
 import { folderOf } from '../package-folders.mjs'
 import { manifestOf, rolldown, ROOT } from '../workspace.mjs'
 import { NOTICES, noticesOf } from './notices.mjs'

@@ -1,6 +1,6 @@
+// `node scripts/build/sync-manifests.mjs`: writes the fields that follow from the entries of each package. `--check` writes nothing.
 import { join } from 'node:path'
 import { isDeepStrictEqual } from 'node:util'
-// `node scripts/build/sync-manifests.mjs`: writes the fields that follow from the entries of each package. `--check` writes nothing.
 import { folderOf } from '../package-folders.mjs'
 import { manifestOf, publicPackages } from '../workspace.mjs'
 import { withDerivedFields, writeJson } from './manifests.mjs'

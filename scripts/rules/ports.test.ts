@@ -1,7 +1,7 @@
+/** The methods of internal ports are required. */
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, it } from 'vitest'
-/** The methods of internal ports are required. */
 import { folderOf } from '../package-folders.mjs'
 
 const PORTS = join(folderOf('protocol'), 'src', 'ports')

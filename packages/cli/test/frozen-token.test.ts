@@ -1,6 +1,6 @@
-import { bcosTs } from '@bcos-ts/fixtures/cli/run'
 // @module-tag system
 /** A frozen token does not tell its decimals, so an audit must guess neither its amounts nor those of the asset that it backs. */
+import { bcosTs } from '@bcos-ts/fixtures/cli/run'
 import { startDevNode } from '@bcos-ts/node'
 import {
   createBackedAsset,

@@ -1,8 +1,8 @@
+// @module-tag system
 import { spawnSync } from 'node:child_process'
 import { chownSync, mkdtempSync, readFileSync, realpathSync, rmSync, statSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
-// @module-tag system
 import { fileOf } from '@bcos-ts/fixtures/packages'
 import { hasRocksDb, rocksDbNote } from '@bcos-ts/fixtures/storage-crud/rocks-library'
 import { setWebPassword } from '@bcos-ts/web/internal'

@@ -1,13 +1,13 @@
-import { benchChain, suite } from '@bcos-ts/fixtures/node/bench-chain'
-import { addUsers, transferMaker } from '@bcos-ts/fixtures/node/transfers'
-import { Cluster } from '@bcos-ts/fixtures/storage-mongodb/cluster'
-import { addressAt, openStorage } from '@bcos-ts/fixtures/storage-mongodb/databases'
 /**
  * How the time of a native transfer grows with the rows of its table in a database server: executor, storage and server,
  * on one machine, without signatures.
  *
  *     pnpm --filter @bcos-ts/node bench:database-growth [largest] [mysql|postgres|mongodb]
  */
+import { benchChain, suite } from '@bcos-ts/fixtures/node/bench-chain'
+import { addUsers, transferMaker } from '@bcos-ts/fixtures/node/transfers'
+import { Cluster } from '@bcos-ts/fixtures/storage-mongodb/cluster'
+import { addressAt, openStorage } from '@bcos-ts/fixtures/storage-mongodb/databases'
 import type { TableStorage } from '@bcos-ts/protocol/ports'
 import { cachedStorage, RowPrefetcher } from '@bcos-ts/storage-crud/internal'
 import {

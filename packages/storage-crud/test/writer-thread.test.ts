@@ -1,9 +1,9 @@
+// @module-tag system
 import { existsSync, mkdtempSync, rmSync, symlinkSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { bytesToText, createLogger, systemRandom } from '@bcos-ts/common'
 import { until } from '@bcos-ts/common/internal/testing'
-// @module-tag system
 import { fileOf } from '@bcos-ts/fixtures/packages'
 import { SystemTableName } from '@bcos-ts/protocol/internal'
 import type { RowsOfKey, WriteBatch } from '@bcos-ts/protocol/ports'

@@ -1,7 +1,7 @@
+/** An alliance on a log in memory, in which members replace their root keys. */
 import { checkConsent } from '@bcos-ts/doctor/internal'
 import { controlOf } from '@bcos-ts/fixtures/alliance/inboxes'
 import { TestLog, TestOrganisation } from '@bcos-ts/fixtures/alliance/organisations'
-/** An alliance on a log in memory, in which members replace their root keys. */
 import { encodeMandate, encodeMandates } from '@bcos-ts/protocol/internal/groups'
 import { decodeInvitation, keysOfSecret } from '../src/invitation.ts'
 import { agreedGroups } from '../src/log/agreed-group.ts'

@@ -1,6 +1,6 @@
+/** What agents do so that no former recovery key or trustee counts in a group with property (protocol/consent). */
 import { controlOf } from '@bcos-ts/fixtures/alliance/inboxes'
 import type { TestOrganisation } from '@bcos-ts/fixtures/alliance/organisations'
-/** What agents do so that no former recovery key or trustee counts in a group with property (protocol/consent). */
 import { encodeMandates } from '@bcos-ts/protocol/internal/groups'
 import { expect, it } from 'vitest'
 import type { GroupRules } from '../src/agent/ports.ts'

@@ -1,5 +1,5 @@
-import { REVISION } from '@bcos-ts/alliance/internal'
 // @module-tag system
+import { REVISION } from '@bcos-ts/alliance/internal'
 import type { AgentControl } from '@bcos-ts/alliance/internal/agent'
 import { bareHex, concatBytes, fromHex, toHex, utf8 } from '@bcos-ts/common/internal'
 import { createNodeSuites } from '@bcos-ts/crypto/node'

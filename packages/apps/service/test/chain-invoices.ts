@@ -1,5 +1,5 @@
-import type { Members } from '@bcos-ts/fixtures/service/members'
 /** The development chain has no documents, so tests create the invoices of `seller` to `buyer` in the contracts. */
+import type { Members } from '@bcos-ts/fixtures/service/members'
 import { Connection } from '../src/chain/connection.ts'
 import { ensureShared } from '../src/chain/shipped.ts'
 import { claimCount } from '../src/invoices/claims.ts'

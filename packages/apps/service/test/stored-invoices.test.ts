@@ -1,5 +1,3 @@
-import { GROUP as group, type Members } from '@bcos-ts/fixtures/service/members'
-import { expectBalance, quickTime, write } from '@bcos-ts/fixtures/service/set-up'
 // @module-tag system
 /**
  * Release 0.5.0 has written the fixture. `buyer` owes `seller` these invoices, has prepaid 90 eur for INV-7009, and has a plain
@@ -14,6 +12,8 @@ import { expectBalance, quickTime, write } from '@bcos-ts/fixtures/service/set-u
  * 5 INV-7005   5000 eur            confirmed                    5000
  * ```
  */
+import { GROUP as group, type Members } from '@bcos-ts/fixtures/service/members'
+import { expectBalance, quickTime, write } from '@bcos-ts/fixtures/service/set-up'
 import { memberPath } from '@bcos-ts/shell/internal'
 import { knownCiphers } from '@bcos-ts/shell/internal/secrets'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'

@@ -1,8 +1,8 @@
-import { write } from '@bcos-ts/fixtures/service/set-up'
 /**
  * Gives a chain and a journal the row of a payment list without a batch. Stored data have such rows, but no request creates one.
  * @module
  */
+import { write } from '@bcos-ts/fixtures/service/set-up'
 import { type Api, Operations, type ServiceClient } from '../src/internal.ts'
 
 const PREFIX = 'unbatched-'

@@ -1,7 +1,7 @@
+/** A clerk reads no command, and a Chinese clerk no English, whatever the service refuses. */
 import { serviceErrorGuide } from '@bcos-ts/service'
 import { explain, REFUSALS } from '@bcos-ts/service/internal'
 import { InvoiceStop } from '@bcos-ts/service/internal/agent'
-/** A clerk reads no command, and a Chinese clerk no English, whatever the service refuses. */
 import { describe, expect, it } from 'vitest'
 import { causeText, namesCommand } from '../src/app/parts/business/cause-text.ts'
 import { type Language, translatorOf } from '../src/app/state/translator.ts'

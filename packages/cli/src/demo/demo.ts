@@ -1,3 +1,7 @@
+/**
+ * The demonstration of `npm start`.
+ * @module
+ */
 import {
   type LocalChain,
   type NodeProcess,
@@ -6,10 +10,6 @@ import {
   startNodes,
   until,
 } from '@bcos-ts/chain-builder/internal'
-/**
- * The demonstration of `npm start`.
- * @module
- */
 import { messageOf, systemClock, systemRandom } from '@bcos-ts/common/internal'
 import { examineNode } from '@bcos-ts/doctor'
 import { type Account, accountOf, Contract, Tables } from '@bcos-ts/sdk'

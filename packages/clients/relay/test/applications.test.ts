@@ -1,7 +1,7 @@
+// @module-tag long
 import { standardSuite } from '@bcos-ts/fixtures/crypto/fast-suites'
 import { startTwoChains, type TwoChains } from '@bcos-ts/fixtures/relay/message-run'
 import { relayAll } from '@bcos-ts/fixtures/relay/relay-all'
-// @module-tag long
 import { Chains, Cns, Consensus, Contract, generateAccount } from '@bcos-ts/sdk'
 import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest'
 import { ChainPort } from '../src/chain-port.ts'

@@ -1,3 +1,4 @@
+// @module-tag long
 import { relayAll } from '@bcos-ts/fixtures/relay/relay-all'
 import {
   relayAs,
@@ -17,7 +18,6 @@ import {
   user,
   routeOf,
 } from '@bcos-ts/fixtures/relay/restricted-chains'
-// @module-tag long
 import { generateAccount } from '@bcos-ts/sdk'
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import { ChainPort } from '../src/chain-port.ts'

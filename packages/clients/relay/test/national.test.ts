@@ -1,6 +1,6 @@
+// @module-tag system
 import { numbersOf, startTwoChains } from '@bcos-ts/fixtures/relay/message-run'
 import { relayAll } from '@bcos-ts/fixtures/relay/relay-all'
-// @module-tag system
 import { expect, it } from 'vitest'
 
 it.each([

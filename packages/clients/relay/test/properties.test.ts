@@ -1,3 +1,4 @@
+// @module-tag system
 import {
   fateOf,
   FUNDS,
@@ -7,7 +8,6 @@ import {
   Status,
   user,
 } from '@bcos-ts/fixtures/relay/restricted-chains'
-// @module-tag system
 import { expect, it, onTestFinished } from 'vitest'
 import { ChainPort } from '../src/chain-port.ts'
 import { Story } from './story.ts'

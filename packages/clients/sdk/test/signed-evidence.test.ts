@@ -1,7 +1,7 @@
+/** The maker of evidence changes each of its parts in turn. The verifier proves the honest facts, or refuses. */
 import { uncoveredAlterations } from '@bcos-ts/fixtures/common/alterations'
 import { recoverEachSignatureOnce } from '@bcos-ts/fixtures/sdk/known-signers'
 import older from '@bcos-ts/fixtures/sdk/vectors/older-evidence.json' with { type: 'json' }
-/** The maker of evidence changes each of its parts in turn. The verifier proves the honest facts, or refuses. */
 import { expect, it } from 'vitest'
 import { inspectEvidence } from '../src/evidence/verify.ts'
 import { verifyEvidence } from '../src/index.ts'

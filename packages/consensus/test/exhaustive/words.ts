@@ -1,8 +1,8 @@
-import { headerOf } from '@bcos-ts/fixtures/consensus/header'
 /**
  * What the symbolic group talks about: four sealers, proposals that are names, votes that are short texts.
  * @module
  */
+import { headerOf } from '@bcos-ts/fixtures/consensus/header'
 import { type Committee, committeeOf } from '../../src/committee.ts'
 import type { VoteKind } from '../../src/pbft/messages.ts'
 import type { CompleteProposal } from '../../src/pbft/proposal.ts'

@@ -1,5 +1,5 @@
-import { seedsOf } from '@bcos-ts/fixtures/consensus/orderer/group'
 /** `ORDERER_SEEDS=1-500` runs other seeds. */
+import { seedsOf } from '@bcos-ts/fixtures/consensus/orderer/group'
 import { describe, it } from 'vitest'
 import { SiteRun } from './site-run.ts'
 

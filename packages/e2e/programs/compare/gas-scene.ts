@@ -1,8 +1,8 @@
+/** Account gas: senders with none, too little, enough, and exempt ones, in transactions that end in every way. */
 import { Chance } from '@bcos-ts/fixtures/evm-adapter/programs/generator'
 import { runnerData } from '@bcos-ts/fixtures/node/call-runner'
 import { deployer } from '@bcos-ts/fixtures/node/memory-chain'
 import { BORDER_NUMBERS } from '@bcos-ts/fixtures/precompiled/model/programs'
-/** Account gas: senders with none, too little, enough, and exempt ones, in transactions that end in every way. */
 import type { Receipt } from '@bcos-ts/protocol'
 import type { AbiValue } from '@bcos-ts/protocol/abi'
 import { callData, type NamedAccount, namedAccounts, native } from './calls.ts'

@@ -1,5 +1,5 @@
-import { Chance } from '@bcos-ts/fixtures/evm-adapter/programs/generator'
 /** Several scenes on one chain: what one of them decides, such as who may write what, is felt by the others. */
+import { Chance } from '@bcos-ts/fixtures/evm-adapter/programs/generator'
 import type { Receipt } from '@bcos-ts/protocol'
 import { BLOCK_SIZE } from './reference-node.ts'
 import type { PlannedTransaction, Scene } from './scene.ts'

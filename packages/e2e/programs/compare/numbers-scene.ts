@@ -1,5 +1,5 @@
-import { BORDER_NUMBERS } from '@bcos-ts/fixtures/precompiled/model/programs'
 /** Every numeric argument of every native contract and table object, at every border of a number. */
+import { BORDER_NUMBERS } from '@bcos-ts/fixtures/precompiled/model/programs'
 import type { AbiValue } from '@bcos-ts/protocol/abi'
 import { callData, type NamedAccount, namedAccounts, native } from './calls.ts'
 import { BLOCK_SIZE } from './reference-node.ts'

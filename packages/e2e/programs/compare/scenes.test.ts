@@ -1,7 +1,7 @@
-import { RUNNER } from '@bcos-ts/fixtures/node/call-runner'
-import { memoryChain, suite } from '@bcos-ts/fixtures/node/memory-chain'
 // @module-tag system
 /** Every scene comes to an end: none gives a loop more gas than it uses in seconds. */
+import { RUNNER } from '@bcos-ts/fixtures/node/call-runner'
+import { memoryChain, suite } from '@bcos-ts/fixtures/node/memory-chain'
 import type { Receipt } from '@bcos-ts/protocol'
 import { describe, expect, it } from 'vitest'
 import type { PlannedTransaction, Scene } from './scene.ts'

@@ -1,7 +1,7 @@
+/** Transactions that may use more gas than a double counts exactly, in calls that return it, burn it, and look at it. */
 import { Chance } from '@bcos-ts/fixtures/evm-adapter/programs/generator'
 import { type RunnerCall, runnerData } from '@bcos-ts/fixtures/node/call-runner'
 import { deployer } from '@bcos-ts/fixtures/node/memory-chain'
-/** Transactions that may use more gas than a double counts exactly, in calls that return it, burn it, and look at it. */
 import type { Address, Receipt } from '@bcos-ts/protocol'
 import { callData, native } from './calls.ts'
 import { BLOCK_SIZE } from './reference-node.ts'

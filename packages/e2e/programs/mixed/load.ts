@@ -1,5 +1,5 @@
-import { COUNTER_SOURCE } from '@bcos-ts/cli/internal'
 /** Applications that send to every node alike, whatever becomes of it. */
+import { COUNTER_SOURCE } from '@bcos-ts/cli/internal'
 import type { CryptoSuite } from '@bcos-ts/crypto'
 import {
   type Abi,

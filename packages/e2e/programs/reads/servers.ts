@@ -1,6 +1,6 @@
+/** The servers whose reads are measured: a node of bcos-ts, a C++ node, and anvil. */
 import { ownChain } from '@bcos-ts/bench'
 import { HttpConnection, threadsOf, type ThreadUse } from '@bcos-ts/bench/internal'
-/** The servers whose reads are measured: a node of bcos-ts, a C++ node, and anvil. */
 import { to0x } from '@bcos-ts/common'
 import type { CryptoSuite } from '@bcos-ts/crypto'
 import { standardSuite } from '@bcos-ts/crypto'

@@ -1,5 +1,5 @@
-import { SignatureCheck } from '@bcos-ts/chain-data/internal'
 /** One table of signature lists for every check of a block's signers. */
+import { SignatureCheck } from '@bcos-ts/chain-data/internal'
 import { fromHex, isBcosError, toHex } from '@bcos-ts/common'
 import { checkSyncedBlock, committeeOf } from '@bcos-ts/consensus'
 import { createNodeSuites } from '@bcos-ts/crypto/node'

@@ -1,5 +1,5 @@
-import { counter } from '@bcos-ts/fixtures/precompiled/counter'
 /** A node warns of an own native contract that keeps state in a table of users. */
+import { counter } from '@bcos-ts/fixtures/precompiled/counter'
 import { chainContracts, startDevNode } from '@bcos-ts/node'
 import {
   abiOf,

@@ -1,5 +1,5 @@
-import { SOFTHSM } from '@bcos-ts/fixtures/crypto/soft-token'
 /** Moves the addresses of a page and the path of SoftHSM to this machine, and its ports to reserved ones. */
+import { SOFTHSM } from '@bcos-ts/fixtures/crypto/soft-token'
 import { reservePorts } from '@bcos-ts/testing/servers'
 
 /** The ports that pages name: four of each kind that a node has, and single ones. */

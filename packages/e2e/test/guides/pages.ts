@@ -1,7 +1,7 @@
+/** Which test runs which page. */
 import { existsSync, readdirSync } from 'node:fs'
 import { join } from 'node:path'
 import { PACKAGE_NAMES, pathOf } from '@bcos-ts/fixtures/packages'
-/** Which test runs which page. */
 import { ROOT } from './blocks.ts'
 
 export const guide = (name: string): string => `docs/guides/${name}.md`

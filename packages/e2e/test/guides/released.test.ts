@@ -1,8 +1,8 @@
+// @module-tag system
+/** The programs of the released manual work with today's packages. `scripts/release/manual.test.ts` checks its names. */
 import { execFileSync, spawnSync } from 'node:child_process'
 import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
-// @module-tag system
-/** The programs of the released manual work with today's packages. `scripts/release/manual.test.ts` checks its names. */
 import { pathOf } from '@bcos-ts/fixtures/packages'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { type Block, blocksIn, blocksOf, ROOT } from './blocks.ts'

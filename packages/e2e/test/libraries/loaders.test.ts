@@ -1,3 +1,5 @@
+// @module-tag system
+/** The SDK and the cryptography work, however a program loads them. */
 import { exec, execFile } from 'node:child_process'
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
@@ -8,8 +10,6 @@ import { folderOf } from '@bcos-ts/fixtures/packages'
 import type { DevNode } from '@bcos-ts/node'
 import { build, type BuildOptions } from 'esbuild'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-// @module-tag system
-/** The SDK and the cryptography work, however a program loads them. */
 import { installArchives } from '../support/install-archives.ts'
 
 const HERE = import.meta.dirname

@@ -1,8 +1,8 @@
+// @module-tag system
 import { execFileSync } from 'node:child_process'
 import { mkdirSync, mkdtempSync, realpathSync, rmSync, symlinkSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-// @module-tag system
 import { folderOf } from '@bcos-ts/fixtures/packages'
 import { build } from 'esbuild'
 import { expect, it, onTestFinished } from 'vitest'

@@ -1,3 +1,5 @@
+// @module-tag system
+/** The native and WebAssembly parts in a real Node.js for Linux arm64, under qemu-user. */
 import { spawnSync } from 'node:child_process'
 import { existsSync, mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
@@ -5,8 +7,6 @@ import { join } from 'node:path'
 import { fromHex, toHex } from '@bcos-ts/common'
 import { guomiSuite, standardSuite } from '@bcos-ts/crypto'
 import { runProgram } from '@bcos-ts/fixtures/cli/run'
-// @module-tag system
-/** The native and WebAssembly parts in a real Node.js for Linux arm64, under qemu-user. */
 import { fileOf } from '@bcos-ts/fixtures/packages'
 import { expect, it, onTestFinished } from 'vitest'
 

@@ -1,8 +1,8 @@
+// @module-tag system
+/** What joining modules into chunks must keep, and what a start must not load. */
 import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-// @module-tag system
-/** What joining modules into chunks must keep, and what a start must not load. */
 import { runProgram } from '@bcos-ts/fixtures/cli/run'
 import { fileOf, folderOf, PACKAGE_NAMES } from '@bcos-ts/fixtures/packages'
 import { withSourcePositions } from '@bcos-ts/shell/internal/process'

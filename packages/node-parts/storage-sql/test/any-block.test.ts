@@ -1,5 +1,5 @@
-import { runSql, withEachDatabase } from '@bcos-ts/fixtures/storage-sql/databases'
 // @module-tag system
+import { runSql, withEachDatabase } from '@bcos-ts/fixtures/storage-sql/databases'
 import { expect, it } from 'vitest'
 import { itStoresKnownCases } from './any-block.ts'
 import { Twin } from './twin.ts'

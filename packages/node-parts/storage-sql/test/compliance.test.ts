@@ -1,7 +1,7 @@
+// @module-tag system
 import { expectKeysOfSortedList } from '@bcos-ts/fixtures/storage-crud/listed-keys'
 import { expectRowsOfPlainMap, INTERFACES } from '@bcos-ts/fixtures/storage-crud/table-model'
 import { withEachDatabase } from '@bcos-ts/fixtures/storage-sql/databases'
-// @module-tag system
 import { describeTableStorage } from '@bcos-ts/testing/compliance'
 import { it } from 'vitest'
 

@@ -1,5 +1,5 @@
-import { withEachDatabase } from '@bcos-ts/fixtures/storage-sql/databases'
 // @module-tag system
+import { withEachDatabase } from '@bcos-ts/fixtures/storage-sql/databases'
 import type { RowsOfKey } from '@bcos-ts/protocol/ports'
 import { expect, it } from 'vitest'
 

@@ -1,6 +1,6 @@
-import { withEachDatabase } from '@bcos-ts/fixtures/storage-sql/databases'
 // @module-tag system
 /** What only SQL has to show about loads and scans. The compliance suite has the rest. */
+import { withEachDatabase } from '@bcos-ts/fixtures/storage-sql/databases'
 import { SYSTEM_TABLES } from '@bcos-ts/protocol/internal'
 import type { RowsOfKey } from '@bcos-ts/protocol/ports'
 import { expect, it } from 'vitest'

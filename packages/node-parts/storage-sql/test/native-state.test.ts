@@ -1,7 +1,7 @@
-import { expectRightState } from '@bcos-ts/fixtures/precompiled/random-state'
-import { runSql, withEachDatabase } from '@bcos-ts/fixtures/storage-sql/databases'
 // @module-tag system
 /** The state of `defineContract` in a database. */
+import { expectRightState } from '@bcos-ts/fixtures/precompiled/random-state'
+import { runSql, withEachDatabase } from '@bcos-ts/fixtures/storage-sql/databases'
 import { expect, it, onTestFinished } from 'vitest'
 
 withEachDatabase('a defined contract', (databases) => {

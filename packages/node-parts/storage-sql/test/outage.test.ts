@@ -1,6 +1,6 @@
-import { withEachDatabase } from '@bcos-ts/fixtures/storage-sql/databases'
 // @module-tag system
 /** Databases that end, are slow, or are used by two processes. */
+import { withEachDatabase } from '@bcos-ts/fixtures/storage-sql/databases'
 import type { StoredRow } from '@bcos-ts/protocol/ports'
 import type { SqlStorage } from '@bcos-ts/storage-sql/mysql'
 import { afterEach, expect, it } from 'vitest'

@@ -1,3 +1,4 @@
+/** With default shares, a slow node commits every valid transaction. The test is its leader, and moves its clock. */
 import { executeWithinLimit } from '@bcos-ts/consensus/internal'
 import {
   ALICE,
@@ -8,7 +9,6 @@ import {
   POOR,
 } from '@bcos-ts/fixtures/node/ethereum/group'
 import { suite } from '@bcos-ts/fixtures/node/memory-chain'
-/** With default shares, a slow node commits every valid transaction. The test is its leader, and moves its clock. */
 import { createTxPool } from '@bcos-ts/ledger'
 import type { Transaction } from '@bcos-ts/protocol'
 import { Prng } from '@bcos-ts/testing/simulator'

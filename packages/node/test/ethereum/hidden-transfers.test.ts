@@ -1,7 +1,7 @@
+// @module-tag long
 import type { Party } from '@bcos-ts/fixtures/node/closed-chain'
 import { callData, forwarder } from '@bcos-ts/fixtures/node/ethereum/code'
 import { ALICE, BOB, Group, POOR, textOf } from '@bcos-ts/fixtures/node/ethereum/group'
-// @module-tag long
 import {
   createHiddenAsset,
   createViewingKey,

@@ -1,3 +1,4 @@
+/** The group compares each block, its notes and its work with serial execution. */
 import { partyOf } from '@bcos-ts/fixtures/node/closed-chain'
 import { callData } from '@bcos-ts/fixtures/node/ethereum/code'
 import {
@@ -8,7 +9,6 @@ import {
   Group,
   MEMBER,
 } from '@bcos-ts/fixtures/node/ethereum/group'
-/** The group compares each block, its notes and its work with serial execution. */
 import type { Address } from '@bcos-ts/protocol'
 import { BALANCES_ADDRESS } from '@bcos-ts/protocol/internal/ethereum'
 import * as fc from 'fast-check'

@@ -1,6 +1,6 @@
+/** How often a block store reads its storage, which may be a database server. */
 import { ClosedChain, partyOf } from '@bcos-ts/fixtures/node/closed-chain'
 import { at } from '@bcos-ts/fixtures/node/ethereum/code'
-/** How often a block store reads its storage, which may be a database server. */
 import { openBlockStore } from '@bcos-ts/ledger'
 import type { TableStorage } from '@bcos-ts/protocol/ports'
 import { expect, it } from 'vitest'

@@ -1,3 +1,4 @@
+/** A random chain of table programs, on the model and on the shipping contracts. */
 import {
   firstBlock,
   type ProgramBlock,
@@ -8,7 +9,6 @@ import {
   type CommittedRow,
   fieldsOf,
 } from '@bcos-ts/fixtures/precompiled/model/rows'
-/** A random chain of table programs, on the model and on the shipping contracts. */
 import { World } from '@bcos-ts/fixtures/precompiled/world'
 import { executeTransaction, rowBytesOf } from './execute.ts'
 

@@ -1,12 +1,12 @@
+/**
+ * Inputs of chance: good ones of the recordings with changes, and plain noise.
+ * @module
+ */
 import { Buffer } from 'node:buffer'
 import { readdirSync, readFileSync } from 'node:fs'
 import { concatBytes, fromHex, fromUtf8, isBcosError, isHex, utf8 } from '@bcos-ts/common/internal'
 import { encodeLockProof, type LockProof } from '@bcos-ts/consensus/internal'
 import { standardSuite } from '@bcos-ts/crypto'
-/**
- * Inputs of chance: good ones of the recordings with changes, and plain noise.
- * @module
- */
 import { fileOf } from '@bcos-ts/fixtures/packages'
 import { decodeBlock, encodeReceipt } from '@bcos-ts/protocol'
 import { Prng } from '@bcos-ts/testing/simulator'

@@ -1,8 +1,8 @@
-import { applyEntry, type Content, REVISION } from '@bcos-ts/alliance/internal'
 /**
  * What other members send outside of consensus: statements, evidence, snapshots, topics and tunnels.
  * @module
  */
+import { applyEntry, type Content, REVISION } from '@bcos-ts/alliance/internal'
 import { concatBytes, fromHex, fromUtf8, to0x, utf8 } from '@bcos-ts/common/internal'
 import { TestLog, TestOrganisation } from '@bcos-ts/fixtures/alliance/organisations'
 import { standardSuite as suite } from '@bcos-ts/fixtures/crypto/fast-suites'

@@ -1,10 +1,10 @@
-import { proposalNamed } from '@bcos-ts/fixtures/consensus/scenario'
 /**
  * One Raft node with its disk: does with the events and effects of the step what the driver does.
  *
  * The id of a node is a letter. The hash of a proposal names its height, sealer and term, as in `1a2`.
  * @module
  */
+import { proposalNamed } from '@bcos-ts/fixtures/consensus/scenario'
 import { type Committee, committeeOf } from '../../../src/committee.ts'
 import type { CompleteProposal } from '../../../src/pbft/proposal.ts'
 import type { Head } from '../../../src/pbft/state.ts'

@@ -1,11 +1,11 @@
-import { readFileSync } from 'node:fs'
-import { join } from 'node:path'
-import { bareHex, toHex } from '@bcos-ts/common/internal'
 /**
  * Counts how often each function of a native or shipped contract has succeeded, and how often it was refused. It sees the
  * outermost call of each transaction.
  * @module
  */
+import { readFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { bareHex, toHex } from '@bcos-ts/common/internal'
 import { folderOf } from '@bcos-ts/fixtures/packages'
 import type { CryptoSuite } from '@bcos-ts/protocol'
 import { selectorOf } from '@bcos-ts/protocol/abi'

@@ -1,9 +1,9 @@
-import { memberSteps } from '@bcos-ts/alliance/internal/agent'
 /**
  * The standby and the replaced keys of `member0` in a closed group, with the votes that the agents of an alliance choose.
  * This member has registered all paying accounts, so each of its steps must leave them their rights.
  * @module
  */
+import { memberSteps } from '@bcos-ts/alliance/internal/agent'
 import { toHex } from '@bcos-ts/common'
 import { decodeAbi } from '@bcos-ts/protocol/abi'
 import {

@@ -1,3 +1,9 @@
+/**
+ * Bundles the built packages into one file for a test run. Each start would otherwise load hundreds of
+ * modules, and the tests start hundreds of processes and threads. `binary.test.ts`, the examples and
+ * `docs/installation.test.ts` run the code as built.
+ * @module
+ */
 import { copyFileSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { createRequire } from 'node:module'
 import { tmpdir } from 'node:os'
@@ -6,12 +12,6 @@ import { pathToFileURL } from 'node:url'
 import { folderOf, PACKAGE_NAMES } from '@bcos-ts/fixtures/packages'
 import { build, type Plugin } from 'esbuild'
 import type { TestProject } from 'vitest/node'
-/**
- * Bundles the built packages into one file for a test run. Each start would otherwise load hundreds of
- * modules, and the tests start hundreds of processes and threads. `binary.test.ts`, the examples and
- * `docs/installation.test.ts` run the code as built.
- * @module
- */
 import { isBundled } from './imports.ts'
 
 const PACKAGES = join(import.meta.dirname, '..', '..', '..', '..')

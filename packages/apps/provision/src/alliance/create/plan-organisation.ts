@@ -1,3 +1,7 @@
+/**
+ * Plans the folder of an organisation: its authority, one node, files for SDKs, and the agent.
+ * @module
+ */
 import {
   buildChainWithoutOwner,
   type ChainPlan,
@@ -12,10 +16,6 @@ import {
   startMemberScript,
   within,
 } from '@bcos-ts/chain-builder/internal/scripts'
-/**
- * Plans the folder of an organisation: its authority, one node, files for SDKs, and the agent.
- * @module
- */
 import { fromUtf8Document, systemRandom, toHex } from '@bcos-ts/common/internal'
 import { guomiSuite, standardSuite } from '@bcos-ts/crypto'
 import {

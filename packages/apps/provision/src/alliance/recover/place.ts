@@ -1,8 +1,8 @@
-import { launcherScript } from '@bcos-ts/chain-builder/internal/scripts'
 /**
  * Adapts the restored files of an organisation to the machine that has them now.
  * @module
  */
+import { launcherScript } from '@bcos-ts/chain-builder/internal/scripts'
 import { editFile } from '@bcos-ts/common/internal/files'
 import { parseIni, withKeys } from '@bcos-ts/protocol/internal/ini'
 import { writeMemberFile } from '@bcos-ts/shell/internal'
