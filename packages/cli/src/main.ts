@@ -34,7 +34,8 @@ export async function main(
   program.hook('preAction', async (_, command) => {
     outcome.isVerbose = command.optsWithGlobals<{ verbose?: boolean }>().verbose === true
     restoreOwners = await guardOwners(command, terminal)
-    // Commands for business need no completion of their options, because the service knows the names of the groups itself.
+    // `completeMemberOptions` below turns the name of a group into its number. Commands for business skip it, because the service knows the
+    // names itself.
     if (isBusiness(command)) return
     if (command.options.some(({ long }) => long === '--group' || long === '--token-file'))
       await (await import('./member-options.ts')).completeMemberOptions(command)

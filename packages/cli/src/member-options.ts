@@ -1,5 +1,6 @@
 /**
- * Completes the options of every command from the folder of an organisation that it names, or beside which it runs.
+ * Fills in the options of a command, such as the number of a named group, from the folder of an organisation: the one that the command line
+ * names, or the one beside which the command runs.
  * @module
  */
 import {

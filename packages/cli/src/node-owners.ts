@@ -12,7 +12,7 @@ export async function guardOwners(
   terminal: Terminal,
 ): Promise<(() => void) | undefined> {
   const isClient = [command, command.parent].some((one) => CLIENTS.has(one?.name() ?? ''))
-  // The agent restores the owners for the process of its service.
+  // `run-service` is not guarded here, because the agent that starts it restores the owners of its files.
   if (command.name() === 'run-service') return undefined
   // `account open` is guarded although it is a client command, because the service then writes into the folder of its member.
   if (process.geteuid?.() !== 0 || (isClient && command.name() !== 'open')) return undefined

@@ -343,7 +343,7 @@ async function createCandidate(
     keyManager: flags.keyManager,
     origin: { kind: 'candidate', invitation },
   } as const
-  // Only the offer of the inviting member shows that the invitation is for a new root key.
+  // The check for a new root key happens in this callback, because only the inviting member's offer shows that the invitation is for one.
   const chooseTrustee = async (offer: TrusteeOffer): Promise<TrusteeChoice | undefined> => {
     terminal.clearStatus()
     const former = named ?? (offer.kept && (await openFoundFile(flags, { name, tried }, terminal)))

@@ -113,8 +113,9 @@ async function prepareSigner(
 }
 
 /**
- * Throws `CLI_USAGE` for the account with which an issuer carries transfers between groups, because only the service
- * knows how much of its balance belongs to their payers. The successor of a replaced key is known only by its label.
+ * Throws `CLI_USAGE` if the signer is the account with which an issuer carries transfers between groups, because only the service knows how
+ * much of that account's balance belongs to the payers of open transfers. The account is recognised by its key file or by its label: after
+ * its key was replaced, only the label identifies the successor.
  */
 async function refuseLinkAccount(
   { address, file = '', endpoint }: Signer,
@@ -140,7 +141,10 @@ function assertOneTarget(folder: string | undefined, { url, channel, websocket }
     throw new UsageError(folder, 'name a folder or an address')
 }
 
-/** Where the console keeps new keys: with the organisation whose node it uses. A folder that the user names gets the new accounts. */
+/**
+ * Where the console keeps new keys: with the organisation whose node it uses. If the user has named a folder for accounts, new accounts go
+ * there instead.
+ */
 async function organisationKeysOf(
   folder: string | undefined,
   flags: Flags,

@@ -128,7 +128,7 @@ function printFindings(terminal: Terminal, findings: readonly Finding[], first?:
   }
 }
 
-/** Prints the conditions that hold, and then the verdict with its reasons. Returns whether there is none. */
+/** Prints the conditions for production that are met, and then the verdict with those that are not. Returns whether all are met. */
 function reportReadiness(terminal: Terminal, conditions: readonly Finding[]): boolean {
   const { bold, green, yellow } = terminal.colors
   const reasons = conditions.filter(({ state }) => state !== 'ok')

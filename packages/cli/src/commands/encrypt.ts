@@ -114,8 +114,8 @@ async function encrypt(terminal: Terminal, node: string, options: EncryptOptions
 }
 
 /**
- * Refuses an encryption that risks a loss or a leak, unless an option accepts that. Only the first encryption asks: later copies of an
- * encrypted database are encrypted too.
+ * Refuses an encryption that risks a loss or a leak, unless an option accepts that risk. Missing backups and plain copies are checked only
+ * for the first encryption, because later copies of an encrypted database are encrypted too.
  */
 function assertChosen(files: NodeFiles, member: string | undefined, options: EncryptOptions): void {
   if (member !== undefined && options.forCppNode === true)
@@ -144,7 +144,7 @@ function assertChosen(files: NodeFiles, member: string | undefined, options: Enc
 const lacksBackups = (member: string): boolean =>
   readSettings(member).furtherNodeOf === undefined && ownKeysOf(member)?.hasBackups() !== true
 
-/** The secrets of a member that other programs may read, so that they are not encrypted with it. */
+/** The files and folders with secrets of a member that stay unencrypted, because other programs may read them. */
 function plainOutside(files: NodeFiles, member: string | undefined): readonly string[] {
   if (member === undefined) return []
   const others = findPlainFiles(member).others.filter(
@@ -153,7 +153,7 @@ function plainOutside(files: NodeFiles, member: string | undefined): readonly st
   return [...others, ...consoleFoldersOutside(member)]
 }
 
-/** What the groups keep beside their databases, from before the encryption. */
+/** The unencrypted data that the groups still keep beside their databases, from before the encryption. */
 function plainCopiesOf(files: NodeFiles): readonly string[] {
   const registry = groupRegistryOf(files)
   return registry.ids().flatMap((groupId) => {

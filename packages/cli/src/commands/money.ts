@@ -42,7 +42,10 @@ interface PayFlags extends MemberFlags {
   readonly yes?: boolean
 }
 
-/** The options of a single payment, of a transfer, and of the rows of a list. Append new ones: their order identifies a command. */
+/**
+ * The options of a single payment, of a transfer, and of the rows of a list. Add new options at the end: their order is part of the key by
+ * which a repeated command is recognised.
+ */
 const optionsOf = (flags: PayFlags): Required<PaymentOptions> => ({
   keepsInvoiceOpen: flags.keepInvoiceOpen,
   allowsOverpayment: flags.overpay,

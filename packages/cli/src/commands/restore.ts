@@ -49,7 +49,7 @@ export function addRestore({ program, terminal }: CommandContext): void {
       const node = await openNode(folder)
       const self = nodeIdOfPem(node.files.node.certificate) ?? ''
       const last = height === undefined ? undefined : wholeNumber('--height', height, { min: 0 })
-      // The relay's settings are looked for too, because the backup does not show channels that are younger than it.
+      // The command also looks for a relay's settings, because the backup does not show the channels that were opened after it was made.
       const kept = await managedRelayFiles(organisationOf(folder) ?? folder)
       const settings = [...kept, join(folder, 'relay.json'), 'relay.json'].find((one) =>
         existsSync(one),

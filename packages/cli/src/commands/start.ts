@@ -39,7 +39,8 @@ export function addStart({ program, terminal, clock, action }: CommandContext): 
         setFlagsFromString(YOUNG_ALONE)
         setFlagsFromString(STAY_YOUNG)
         setFlagsFromString(LESS_INLINING)
-        // Ignores the end of the terminal when it runs in the background, because Node.js resets the effect of nohup.
+        // In the background, SIGHUP is ignored so that the node outlives its terminal. nohup is not enough, because Node.js resets its
+        // effect.
         if (!process.stdout.isTTY) process.on('SIGHUP', () => {})
         const folder = dirname(resolve(config))
         const { cores, nodes, groupThreadsMax } = threadPlanOf(folder)

@@ -80,7 +80,10 @@ async function numbersOf(place: string, list: string): Promise<string> {
 const nodeIn = (place: string) => readNodeFolder(join(nodeFolderOf(place), 'config.ini'))
 const tokensIn = (place: string): TokenFolder => new TokenFolder(nodeIn(place).folder)
 
-/** Throws `CLI_USAGE` for a node on which the holder of a token would get more by leaving it out. */
+/**
+ * Throws `CLI_USAGE` for a node without rules of access. It serves every client without a login, so the holder of a token could escape the
+ * token's limits by not sending it.
+ */
 function assertHasRules(place: string): void {
   const { rpc, file } = nodeIn(place).config
   if (rpc.access !== undefined) return

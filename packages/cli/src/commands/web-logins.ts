@@ -25,8 +25,9 @@ export async function assertHasUsers(file: string | undefined): Promise<void> {
 }
 
 /**
- * Throws `CLI_USAGE` if others could read the logins of the console, or its users could go around their roles. A kept
- * console is checked only by `--keep`, because nobody watches its later starts, on which back ends rely.
+ * Throws `CLI_USAGE` if others on the network could read the passwords and tokens of the console, or if its users could go around their
+ * roles at the node's port. A console that runs with the organisation is checked only when `--keep` sets it up: nobody watches its later
+ * starts, and back ends rely on them.
  */
 export function assertLoginsHold(folder: string | undefined, options: LoginOptions): void {
   const { host, trustedProxy = [], plainHttp, users, oidc, openNode } = options

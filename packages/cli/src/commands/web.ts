@@ -171,7 +171,7 @@ async function chooseConsole(
       Object.fromEntries(given),
     )
   if (kept !== undefined) {
-    // Continues after the end of the terminal, because Node.js resets the effect of nohup.
+    // SIGHUP is ignored so that the console outlives its terminal. nohup is not enough, because Node.js resets its effect.
     process.on('SIGHUP', () => {})
     const own = dirname(dirname(kept))
     const settings = managedConsoleOf(own)
@@ -470,7 +470,7 @@ function neighboursOf(place: string): Required<WebConsoleInit>['otherNodes'] {
     try {
       return [{ url: urlOfNode(readNodeFiles(file)), getToken: localTokenOf(folder) }]
     } catch (error) {
-      // A node that cannot start has no address.
+      // A node whose files cannot be read is left out: it cannot start, so it has no address.
       if (!isBcosError(error)) throw error
       return []
     }

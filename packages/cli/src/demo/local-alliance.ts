@@ -30,8 +30,9 @@ const DEADLINE_MS = 180_000
 /** The names of the files that mark the folder of a demonstration. Only the folder of an unfinished one is ever removed. */
 const [UNFINISHED, FINISHED] = ['.demo-unfinished', '.demo-finished']
 /**
- * A shell script that stops the members when its input ends, so also after `kill -9`. They run in the background, and would outlive this
- * process. If the script has read no line, a member may still be starting, and it stops them once more.
+ * A shell script that stops the members when its input ends, which also happens when this process gets `kill -9`. The members run in the
+ * background, and would otherwise outlive this process. If the input ends without a line, a member may still be starting, so the script
+ * stops all again after ten seconds.
  */
 const WATCHDOG =
   'stop() { for one; do sh "$one" & done; wait; }; read -r line || { stop "$@"; sleep 10; }; stop "$@"'
@@ -40,7 +41,7 @@ export interface AllianceInit extends DemoInit {
   readonly firstPort: number | undefined
 }
 
-/** The four ports of each member. All are chosen first, because a member does not listen on each of them at once. */
+/** The four ports of each member. The ports of all members are chosen before any starts, because a member opens some of its ports only later. */
 async function portsFrom(first: number | undefined): Promise<readonly string[]> {
   const { length } = MEMBERS
   const { p2p, channel, rpc } =

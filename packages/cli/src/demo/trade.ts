@@ -121,7 +121,7 @@ export class Trade {
     id: string,
     say: (line: string) => void,
   ): Promise<number> {
-    // A debtor confirms each number once, so a further run in this folder goes on counting.
+    // A debtor confirms each invoice number only once, so a later run in this folder continues the numbers of the earlier ones.
     const { items } = await this.#alliance.retry('bank-b lists its invoices', () =>
       this.#client('bank-b').call('listReceivables', { group, limit: 1 }),
     )

@@ -62,8 +62,8 @@ export function groupsFor(
 }
 
 /**
- * Throws `CLI_PROBE_FAILED` when the node of this folder runs a group on a database server. Its lease protects only the
- * database that it has opened, which its file may no longer name.
+ * Throws `CLI_PROBE_FAILED` if the group is on a database server and the node of this folder is running it. The node itself is asked,
+ * because its lease locks only the database that it has opened, and the configuration may name another database by now.
  */
 export async function assertNotServed(node: NodeFolder, group: StoredGroup): Promise<void> {
   const { groupId } = group.genesis

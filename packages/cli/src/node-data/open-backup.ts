@@ -8,12 +8,15 @@ import { runningNodeOf } from './node-folder.ts'
 
 const NO_SUCH_BLOCK = -40_004
 
-/** The process that alone can read the data of a group. A database server is read directly. */
+/**
+ * The running node, if it alone can read the data of a group; `undefined` for a stopped node, and for a group on a database server, which
+ * is read directly.
+ */
 async function holderOf(node: NodeFolder, groupId: number) {
   return node.group(groupId).storage.remote === undefined ? runningNodeOf(node.files) : undefined
 }
 
-/** A backup of a group of a node: from the process, if it holds the data, and otherwise from its storage. */
+/** Opens a backup of a group. It is downloaded from the running node if that alone can read the data, and otherwise read from the storage. */
 export async function openBackup(
   node: NodeFolder,
   groupId: number,

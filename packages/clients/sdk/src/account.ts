@@ -60,7 +60,7 @@ export function accountOf(secretKey: string | Uint8Array, suite: CryptoSuite): A
     ...addressesOf(keys.publicKey, suite),
     publicKey: keys.publicKey,
     suite,
-    // The mark `isOfSdk` tells a `HiddenWallet` that signing waits for nothing.
+    // The mark `isOfSdk` tells a `HiddenWallet` that this function signs at once, and so cannot hang.
     sign: Object.assign((fields: TransactionFields) => signTransaction(fields, keys, fast), {
       isOfSdk: true,
     }),

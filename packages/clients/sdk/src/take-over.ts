@@ -79,7 +79,10 @@ export async function endAllowances(user: NativeUser, init: TakeOver): Promise<r
   return moves
 }
 
-/** What `find` lists, if the user agrees to call these contracts. Otherwise `moves` gets the reason. */
+/**
+ * The items that `find` lists, if the user agrees to call their token contracts. Otherwise none, and an entry with the reason is added to
+ * `moves`.
+ */
 async function agreedTo<T extends { readonly token: string }>(
   { tokens, confirm, isKnown }: TakeOver,
   moves: Move[],

@@ -6,8 +6,8 @@ export const FAILURE_PATH = '/download-failure'
 const FAILURES_KEPT = 64
 
 /**
- * Why the last downloads ended early. The answer itself cannot say it: its status has been sent, and only a broken
- * connection keeps every client from taking it for complete.
+ * Remembers why the latest downloads ended early, so that their clients can ask. The response of a download cannot carry the reason: its
+ * status has been sent, and only breaking the connection shows every client that it is incomplete.
  */
 export class DownloadFailures {
   readonly #reasons = new LruMap<string, string>(FAILURES_KEPT)

@@ -106,7 +106,7 @@ export class JsonRpc {
     this.#ethereum.rewind(groupId, height)
   }
 
-  /** Resolves when later requests will find the transactions that {@link handle} has taken so far. */
+  /** Resolves when the transactions that {@link handle} has taken so far are visible to later requests. */
   whenSubmitted(): Promise<void> {
     return this.#intake.passed
   }

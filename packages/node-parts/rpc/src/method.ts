@@ -106,7 +106,10 @@ export type Access = 'read' | 'send' | 'node' | 'trace' | 'documents' | 'managem
 export interface Declaration {
   readonly access: Access
   readonly target: Target
-  /** Whether a method that only reads the chain changes a filter or a subscription. Its answer is then never withheld. */
+  /**
+   * Set for a method that only reads the chain, but changes a filter or a subscription. Such a request cannot be repeated without loss, so
+   * once it has run, its answer is sent even if the client is over its rate.
+   */
   readonly keepsState?: true
 }
 

@@ -4,7 +4,10 @@ const SMALL_BYTES = 1_048_576
 /** Adds to what a request has collected. `false` when it must collect no more. */
 export type Collect = (bytes: number) => boolean
 
-/** Limits what unfinished requests have collected together. The oldest large request has only its own limits. */
+/**
+ * Limits the total size of the results that unfinished requests have collected. The oldest large request is exempt, so only its own limits
+ * apply to it.
+ */
 export class SharedLimit {
   readonly #bytesMax: number
   /** The large requests in progress, in the order in which they became large. */

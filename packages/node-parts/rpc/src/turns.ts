@@ -7,8 +7,8 @@ const TURN_MS = 5
 /** Work on an old block that takes longer than this is followed by a rest. */
 const LONG_MS = 2
 /**
- * The length of the rest after long work on a block, as a multiple of that work. The answer is still to be encoded, sent and collected as
- * garbage.
+ * The length of the rest after long work on a block, as a multiple of the time of that work. It allows for the further time that the answer
+ * needs to be encoded, sent and collected as garbage.
  */
 const REST_FACTOR = 6
 const REST_MS_MAX = 200
@@ -43,8 +43,8 @@ export class Turns {
   }
 
   /**
-   * Runs work on a whole block, which cannot pause. A commit needs this thread many times, and would wait for such work each
-   * time. So while transactions wait, the readers of old blocks rest after each.
+   * Runs work on a whole block, which cannot pause. A commit needs this thread many times, and would wait for such work each time. So while
+   * transactions wait in the pool, long work on an old block is followed by a rest, in which no other old block is read.
    */
   async runOnBlock<T>(
     { chain, pool }: Pick<GroupService, 'chain' | 'pool'>,

@@ -1,6 +1,6 @@
 /**
- * Channel frames over WebSockets that come in on the HTTP port: what a browser, or anybody without certificates,
- * hears nodes say first. One binary message is one frame, and a text message is JSON-RPC. TLS and tokens are those of the HTTP port.
+ * Channel frames over WebSockets on the HTTP port, through which a browser or another client without certificates receives the pushes of a
+ * node. One binary message is one frame, and a text message is JSON-RPC. TLS and tokens are those of the HTTP port.
  *
  * @example
  * ```ts

@@ -4,7 +4,10 @@ import type { Caller } from './caller.ts'
 import { type Exchange, sendJson } from './exchange.ts'
 import { answerInput, type Input } from './input.ts'
 
-/** Lets a key of a browser write. `register` itself could also grant votes, and withdraw rights. */
+/**
+ * The call that lets a key of a browser write. The agent's method `register` is not offered directly, because it could also grant votes and
+ * withdraw rights.
+ */
 const REGISTER_KEY: WebCall = {
   role: 'developer',
   async run(control, fields) {

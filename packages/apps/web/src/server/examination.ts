@@ -9,8 +9,8 @@ import type { Problem } from './problem.ts'
 export type Examine = (options?: { readonly isUnattended: boolean }) => Promise<readonly Problem[]>
 
 /**
- * Runs one examination at a time. Those who ask during one share the next, because the running one may have begun before
- * what they ask about.
+ * Runs one examination at a time. Callers who ask while one is running share the next one, because the running one may have begun before
+ * the change that they want to see.
  */
 export function sharedExamination(
   examine: Examine,

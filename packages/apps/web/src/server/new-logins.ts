@@ -36,7 +36,7 @@ export class NewLogins {
     return renewed.text
   }
 
-  /** Makes a new API token from the text of a token's file. A name that has a token of that role already keeps it. */
+  /** Makes a new API token with the name and the role in the text of a token's file, unless a token with that name and role exists already. */
   async renewToken(text: string): Promise<void> {
     const { name, role } = recordOf(JSON.parse(text))
     const tokens = new Tokens(memberPath(this.#folder, 'webConsole'), systemRandom)

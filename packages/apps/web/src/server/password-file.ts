@@ -111,8 +111,8 @@ async function setUser(file: string, change: UserChange, random: RandomSource): 
 }
 
 /**
- * Writes the file of users. A login that `isEdited` keeps its salt, so it can later return to an earlier line. From then on the file has a
- * revision, by which the service tells such a change from an old copy.
+ * Writes the file of users. `isEdited` says that a login has changed and kept its salt, so a later change could restore an earlier line of
+ * the file. From then on the file has a revision number, by which the service tells such a change from an old copy of the file.
  */
 function writeEntries(
   file: string,
@@ -126,8 +126,9 @@ function writeEntries(
 }
 
 /**
- * The salt and hash for a password. Approval rules know a person by the salt, so it stays when the person changes the password, and when a
- * command repeats it. A password that another user has set has a salt that no rule accepts, until its person chooses a different one.
+ * The salt and hash for a password. Approval rules recognise a person by the salt, so the salt is kept when people change their own
+ * password, and when a command sets the same password again. A password that another user has set gets a salt that no rule accepts, until
+ * its owner chooses a different password.
  */
 async function secretOf(
   password: string,

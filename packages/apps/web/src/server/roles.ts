@@ -49,7 +49,10 @@ export interface WebUser {
 /** The roles that may do something, beside the administrator. `viewer` stands for all. */
 export type NeededRole = WebRole | readonly WebRole[]
 
-/** The rights of each role in the service. A developer has none, because it must not gain the money of the organisation with a new release. */
+/**
+ * The rights of each role in the service. A developer has none, so that upgrading to a new release never gives developers access to the
+ * organisation's money.
+ */
 const SERVICE_RIGHTS: Readonly<Record<WebRole, readonly Right[]>> = {
   viewer: [],
   developer: [],

@@ -109,7 +109,10 @@ export class MemberService {
     )
   }
 
-  /** Why a user may not use a route while the guards may be old. A removed administrator could otherwise leave a token or a webhook behind. */
+  /**
+   * Why a user may not use a route while the access policy may be an old copy; `undefined` if the user may. An old copy can bring back a
+   * removed administrator, who could otherwise leave a token or a webhook behind.
+   */
   refusalOf(user: WebUser | undefined, route: string): string | undefined {
     // The user without a name is never refused: the login link of the command stands for the owner of the folder.
     if (user === undefined || user.name === '' || !this.isOffered) return undefined

@@ -95,7 +95,10 @@ async function requestText(control: AllianceControl, request: string): Promise<s
   return `${isNewKey === true ? `give ${name} a new root key` : admission}; its node is at ${endpoint}`
 }
 
-/** What a key gains by its registration. A new key gains nothing of the member. Throws `ALLIANCE_REFUSED`. */
+/**
+ * Says why registering this key would give it power of the member; `undefined` if it would not, as for a new key. Throws `ALLIANCE_REFUSED`
+ * for a former account of the member, whose key may be stolen.
+ */
 async function powerOfKey(
   control: AllianceControl,
   account: string,

@@ -4,7 +4,7 @@ import type { CommandContext } from '../context.ts'
 import { FOLDER_OPTION, type FolderFlag } from './member-commands.ts'
 import { warnOfOnlySealer } from './warnings.ts'
 
-/** The command that lets a further machine add capacity. */
+/** Adds the command `group assign`, which lets one node of the organisation execute a group, so that an additional machine adds capacity. */
 export function addAssign(
   group: Command,
   { terminal, clock }: Pick<CommandContext, 'terminal' | 'clock'>,

@@ -78,7 +78,10 @@ export async function backupRequestOf(flags: BackupFlags): Promise<BackupRequest
   }
 }
 
-/** The passphrase of an existing recovery file. All lines of a file count, because people also save one word in each. */
+/**
+ * Reads the passphrase of an existing recovery file from `--passphrase-file`, or asks for it. That file is read whole, because some people
+ * save each word on its own line.
+ */
 export async function askPassphrase(
   terminal: Terminal,
   { passphraseFile: file, encoding }: Pick<BackupFlags, 'passphraseFile' | 'encoding'>,

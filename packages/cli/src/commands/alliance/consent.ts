@@ -19,8 +19,8 @@ import { type AllianceParts, FOLDER_OPTION, type FolderFlag } from './member-com
 import { requestReporter } from './print-view.ts'
 
 /**
- * Waits until a candidate has asked, and signs the consent if it asks for the place of a member. Resolves with the former
- * recovery file, if that could be opened.
+ * Waits until this candidate has sent its request to join. If the request is for a new root key of an existing member, signs the consent to
+ * it. Resolves with the former recovery file, if that could be opened.
  */
 export async function consentToNewKey(
   flags: FormerFlags,
@@ -56,8 +56,8 @@ export async function consentToNewKey(
 }
 
 /**
- * Keeps the trustee that the former root key has chosen, but only for an organisation that opens its recovery file: the banks can invite a
- * newcomer into the place of a member of their own.
+ * Carries the trustee that the former root key has chosen over to the new folder, but only if the organisation has opened its former
+ * recovery file. Without that proof it may be a newcomer, whom the banks have invited into the place of a member of their own.
  */
 async function passChoiceOn(
   folder: string,
@@ -120,7 +120,10 @@ interface Change extends FormerFlags {
   readonly file: OpenedFile | undefined
 }
 
-/** Proposes the next mandate, and signs it if the recovery file opens. Resolves with what holds then. */
+/**
+ * Proposes the member's next mandate, which names its recovery key and its trustee, and signs it if the recovery file is open. Resolves
+ * with the state of the consent afterwards.
+ */
 async function signChange(
   { folder, trustee, file }: Change,
   terminal: Pick<Terminal, 'print' | 'say'>,
@@ -131,7 +134,8 @@ async function signChange(
   const keepsRecoveryKey = file !== undefined && recoveryKeyOf(file.keys.file) === recoveryKey
   await control.proposeMandate({ trustee, keepsRecoveryKey })
   const consent = (await control.view()).consent
-  // The thief of the root key can have asked for a trustee, so the recovery key signs only one that this command names.
+  // A thief of the root key may have proposed a trustee, so the recovery key signs for a new trustee only if this command names that
+  // trustee.
   if (trustee !== undefined || consent.waiting?.newTrustee === undefined)
     await signWith(file, { folder, consent }, terminal)
   return (await control.view()).consent
@@ -142,7 +146,10 @@ async function changeMandate(change: Change, terminal: Terminal): Promise<void> 
   printMandate(terminal, await signChange(change, terminal))
 }
 
-/** Signs an answer from the inbox. Resolves with whether a declined trustee is gone, or an approved one has the signature. */
+/**
+ * Signs the member's answer to an inbox item about its trustee with the recovery file. `trustee` is empty if the member has declined.
+ * Resolves with whether a declined trustee is gone, or an approved one has the signature.
+ */
 export async function completeTrusteeAnswer(
   flags: FolderFlag & FileFlags & { readonly trustee: string },
   terminal: Terminal,

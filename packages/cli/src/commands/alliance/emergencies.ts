@@ -117,8 +117,9 @@ const wasEncrypted = ({ index, latest }: OpenBackup): boolean =>
   (index.dataKey ?? latest.dataKey) !== undefined
 
 /**
- * Refuses a plain folder for the new root key of an encrypted member. The former key manager is not used unasked, because
- * the thief may reach it, or have written its address. Throws `CLI_USAGE`.
+ * Throws `CLI_USAGE` if the former folder of a member was encrypted, and the flags neither name a key manager for the new root key nor
+ * allow plain keys. The former key manager is not used by default, because the thief of the old key may reach it, or may have written its
+ * address.
  */
 export async function assertStaysEncrypted(
   { keyManager, plainKeys, backupTo }: EncryptionFlags & BackupFlags,
@@ -187,8 +188,8 @@ export async function takeOverFrom(
 }
 
 /**
- * The last step of `join` with a new root key. A script that has not named the former recovery file replaces its accounts itself. Resolves
- * with the exit code.
+ * The last step of `join` with a new root key: takes over the former accounts if `--former-recovery-file` is given. Otherwise it only
+ * prints the command for that, because a script may replace the accounts itself. Resolves with the exit code.
  */
 export async function afterNewRootKey(
   { terminal, clock }: Pick<CommandContext, 'terminal' | 'clock'>,

@@ -79,8 +79,8 @@ export async function openNamedFile(
 
 /**
  * Finds and opens the member's recovery file. It looks in the working directory, beside the folder, beside the backups, and at the copy in
- * the folder. Without the address of a key, it takes an earlier file only if there is no other. Resolves with `undefined` unless the file
- * opens.
+ * the folder. If `search` names no recovery key, it takes a file with another key than the folder's present one, but only if there is
+ * exactly one such key. Resolves with `undefined` unless the file opens.
  */
 export async function openFoundFile(
   flags: FormerFlags,

@@ -6,8 +6,8 @@ import { isOwnProcess } from '../../own-program.ts'
 const PERIOD_MS = 300_000
 
 /**
- * Lets the doctor renew the metrics of its conditions, until the returned function is called. It gets a process of its own, so
- * that a check that hangs does not stop the agent.
+ * Runs `bcos-ts doctor` periodically to renew the metrics of the conditions for production, until the returned function is called. The
+ * doctor runs in its own process, so that a check that hangs does not stop the agent.
  */
 export function repeatChecks(folder: string, logger: Logger): () => void {
   if (!isOwnProcess()) return () => {}

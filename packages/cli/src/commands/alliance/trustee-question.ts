@@ -81,7 +81,8 @@ export async function candidateTrustee(
     `${POWER} The banks can admit a regulator of their own, so call it, and compare the key that "bcos-ts alliance trustee" shows there.`,
   )
   const answer = await askPerson(proposed.name, terminal)
-  // A person can compare the trustee's key, so the regulator needs that person's yes: an invitation is not enough.
+  // The regulator becomes the trustee only if a person agrees, because a person can compare its key. That the invitation proposes it is not
+  // enough.
   if (answer === true) return announce({ name: proposed.name, key: proposed.key }, terminal)
   if (backupTo === undefined && hasStandIn) {
     if (answer === false) throw new UsageError('trustee', NEEDS_FILE)
@@ -126,7 +127,7 @@ function keptTrustee(
   return named === undefined ? undefined : kept
 }
 
-/** The member or invited organisation that `--trustee` names. Of several requests and invitations with one name, none is taken. */
+/** The member or invited organisation that `--trustee` names. Throws if there is none, or if several requests and invitations have that name. */
 function partyNamed({ parties }: TrusteeOffer, text: string): TrusteeChoice {
   const [party, second] = parties.filter((one) => isNamedBy(one, text))
   if (party !== undefined && second === undefined) return party

@@ -25,7 +25,10 @@ export interface ApprovalSession extends Pick<CommandContext, 'terminal' | 'cloc
   readonly folder: string
   readonly isJson: boolean
   readonly answers: Answers
-  /** Lets the recovery file sign for this root key as the trustee, or for none. Resolves with whether nothing is left to do here. */
+  /**
+   * Signs with the recovery file that the member with the root key `key` is the trustee or, for an empty `key`, that there is none.
+   * Resolves with whether nothing is left to do here.
+   */
   readonly signTrustee: (key: string, tell: (line: string) => void) => Promise<boolean>
 }
 
@@ -53,8 +56,8 @@ export function printGaps({ terminal }: ApprovalSession, { moreFrom, unread }: I
 }
 
 /**
- * Decides the inbox item with this id or name. A name stands only for a request, whose verification phrase says exactly what is approved.
- * Resolves with whether all went well.
+ * Decides the inbox item with this id or name. Only a request to join can be chosen by name, because its verification phrase says exactly
+ * what is approved. Resolves with whether all went well.
  */
 export async function decideNamed(
   session: ApprovalSession,

@@ -45,7 +45,10 @@ export async function walkThrough(session: ApprovalSession): Promise<boolean> {
   return isFine
 }
 
-/** Asks about one item until it is decided or put off, or the answers end. Also resolves with whether an answer was refused. */
+/**
+ * Asks about one item until it is decided or put off, or until there are no more answers. Resolves with which of these has happened, and
+ * with whether an answer was refused.
+ */
 async function settle(
   session: ApprovalSession,
   item: InboxItem,

@@ -51,7 +51,10 @@ export function decimalsReader(
   }
 }
 
-/** The payments with the amounts that this key reads as auditor, payer or receiver. A gap tells of the others. */
+/**
+ * A query of payments that decrypts the amounts which this viewing key can read as auditor, payer or receiver. The amounts that stay hidden
+ * are reported as a gap of the page.
+ */
 export function transfersFor(client: Client, viewingKey: Uint8Array): ChainIndex['transfers'] {
   let readings: Readings | undefined
   return async (filter) => {

@@ -278,8 +278,8 @@ async function withKey(client: Client, terminal: Terminal, options: QueryOptions
 }
 
 /**
- * The gap that warns of a node which is behind its group. With `--url` there is no check: the address can be that of a query server or of
- * "index serve", which has no peers to compare with.
+ * A list of gaps that has a warning if the node is behind its group. With `--url` there is no check: the address can be that of a query
+ * server or of "index serve", which has no peers to compare with.
  */
 async function gapsOfNode(client: Client, { url }: PlaceOptions, block: number): Promise<GapList> {
   const gaps = new GapList()

@@ -120,7 +120,8 @@ export class RemoteContract {
     const [sequence] = values
     const { status, result } = await this.#answer(sequence, receipt, deadlineMs + RETURN_MS).catch(
       (error: unknown) => {
-        // The message has left, so a failure of the connection must not invite a second one.
+        // The message has been sent, so a failure of the connection is marked as an unknown outcome: the caller must not send the message
+        // again.
         throw error instanceof NoAnswerError
           ? error
           : withUnknownOutcome(error, { hash: receipt.transactionHash })

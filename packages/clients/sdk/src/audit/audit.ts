@@ -35,7 +35,10 @@ export interface AuditedToken extends TokenDetails {
   readonly hasUnknownDecimals?: true
 }
 
-/** Whether the token itself is the cause of a failed call. Any other failure of the node can end, and says nothing about the token. */
+/**
+ * Whether a call has failed because of the token itself. Other errors, such as an outage of the node, may be temporary and say nothing
+ * about the token.
+ */
 const isUnreadable = (error: unknown): boolean =>
   isBcosError(error, 'SDK_CALL_FAILED') || hasReason(error, 'callCancelled')
 

@@ -11,7 +11,7 @@ export const timeOfBlock = async (client: Client, block: number): Promise<number
 /** The last block up to `highest` that is not later than this time, or 0. */
 export async function lastBlockAt(client: Client, ms: number, highest: number): Promise<number> {
   let [low, high] = [0, highest]
-  // Most periods are recent, so the steps begin at the end and grow.
+  // Most searched times are recent, so the search steps back from the latest block in growing steps.
   for (let step = 1; low < high; step *= 4) {
     const probe = Math.max(high + 1 - step, Math.ceil((low + high) / 2))
     if ((await timeOfBlock(client, probe)) <= ms) low = probe

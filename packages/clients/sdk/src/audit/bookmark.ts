@@ -65,7 +65,8 @@ export async function continueFrom(client: Client, bookmark: Bookmark): Promise<
     const gap = `the cursor follows block ${last}, but the chain of the node ends at block ${height}`
     return { fromBlock: Infinity, gap, idOf, after: async () => ({ nextBlock, stamp }) }
   }
-  // The block with the number `last` is new to the reader, whatever its time is.
+  // If the chain has replaced block `last`, the reader has not seen the new block of that number, whatever its time is. So the search ends
+  // before it.
   const read = isReplaced
     ? await lastBlockAt(client, Number(time), Math.min(last - 1, height))
     : last

@@ -8,8 +8,8 @@ export type AmountReader = (
 ) => readonly (bigint | undefined)[] | Promise<readonly (bigint | undefined)[]>
 
 /**
- * The query for payments, with the hidden amounts that `read` knows. The limits of a filter then apply to them too. The node
- * learns nothing of it. Amounts that stay hidden keep their gap.
+ * Wraps a query of payments so that it fills in the hidden amounts that `read` can decrypt. The limits of a filter then apply to those
+ * amounts too, and the node does not learn them. Amounts that stay hidden are still reported as a gap.
  */
 export function withHiddenAmounts(
   query: ChainIndex['transfers'],

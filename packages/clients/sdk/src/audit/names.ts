@@ -9,7 +9,10 @@ export interface Organisation {
     readonly address: string
     readonly group?: number
     readonly label?: string
-    /** Set if only a former root key has labelled the account. The account keeps that name for the past, and receives nothing by it. */
+    /**
+     * Set if only a former root key has labelled the account. The label still names the account in past records, but no payment can be
+     * addressed to it.
+     */
     readonly isFormer?: boolean
     /** The label that the account has had until `timeMs`, in milliseconds since 1970. */
     readonly removedLabel?: { readonly label: string; readonly timeMs: number }
@@ -64,7 +67,10 @@ export function accountsOf(
   )
 }
 
-/** The folded label under which an account receives money; `undefined` if its organisation has not chosen it for that. */
+/**
+ * The label to which payments for an account can be addressed, in the form of `foldedName`; `undefined` without a label, or if only a
+ * former root key has set it.
+ */
 export function presentLabel({
   label,
   isFormer,

@@ -118,7 +118,7 @@ const POLL_MS_DEFAULT = 1000
 const BLOCK_LIMIT_AHEAD = 500
 const GAS = 300_000_000n
 const NONCE_BYTES = 31
-/** How often `transact` signs, when leaders use its nonces for other transactions. */
+/** The most times that `transact` signs a transaction, when leaders keep using its nonce for other transactions. */
 const SIGNATURES_MAX = 10
 const NO_BYTES: Uint8Array = new Uint8Array(0)
 
@@ -369,7 +369,7 @@ export class Client extends GroupQueries {
     if (receipt.status === 0) return receipt
     const reason = reasonOf(receipt, await this.suite(), abi)
     const instruction = unknownInstruction(receipt)
-    // The failure of the transaction matters more than that of this request.
+    // If the request for the chain id fails, only the advice is left out: the caller must get the error of the transaction.
     const isOlder =
       instruction !== undefined && (await this.getEthereumChainId().catch(() => 0)) === undefined
     const advice = isOlder && { advice: newerCodeAdvice(instruction) }
@@ -383,8 +383,8 @@ export class Client extends GroupQueries {
   async call(from: Address, to: Address, data: Uint8Array): Promise<CallAnswer> {
     data = copyOfArgument(data, 'data')
     const answer = await this.#call(from, to, data)
-    // A call from the zero address may be repeated from a random one: C++ nodes do not execute it, and report no error. A committee can
-    // also freeze that address.
+    // If a call from the zero address gives nothing or is refused as frozen, it is repeated from a random address. C++ nodes do not execute
+    // a call from the zero address, and report no error. A committee can also freeze that address.
     const isEmpty = answer.status === 0 && answer.output.length === 0
     const isFrozen = answer.status === TransactionStatus.accountFrozen
     if (!(isEmpty || isFrozen) || !/^(?:0x)?0{40}$/.test(from)) return answer

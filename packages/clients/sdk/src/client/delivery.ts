@@ -229,8 +229,8 @@ export class Delivery<T> {
   }
 
   /**
-   * Whether a refused transaction is sent again. The pause of a sender ends by itself. The last attempt before the time limit reports the
-   * refusal.
+   * Whether a refused transaction is sent again. It is while its sender is paused, because such a pause ends by itself, and once if the
+   * node may be a block behind. Shortly before the time limit it is not, so that the caller gets the refusal.
    */
   #isWorthRepeating(reason: string): boolean {
     if (this.#deadlineMs - this.#parts.clock.nowMs() < 2 * RETRY_MS) return false
@@ -292,7 +292,8 @@ export class Delivery<T> {
   /** Finds out what a refusal means. A node also refuses a transaction that is in a block, for its nonce or its block limit. */
   async #afterRefusal(status: number, reason: string | undefined): Promise<T | undefined> {
     const wasInDoubt = this.#mayBeKnown
-    // Blocks are searched only if the refusal suggests that the chain has decided. A full pool is no reason to read them.
+    // Blocks are searched only if the refusal suggests that the transaction is committed already, or never can be. A full pool is no reason
+    // to read them.
     const isWorthSearch = mayBeSettled(status) || (wasInDoubt && isPermanent(status))
     if (wasInDoubt || isWorthSearch) {
       this.#mayBeKnown = true

@@ -27,8 +27,8 @@ export function isNeverCommitted(error: unknown): error is NeverCommitted {
 }
 
 /**
- * Makes the error of a transaction that will never be committed. Beside C++ sealers, a leader uses the nonce of a transaction that it
- * refuses; `refusal` is then the cause.
+ * Makes the error of a transaction that will never be committed. In a group with C++ sealers, a leader that refuses a transaction uses up
+ * its nonce with another one; `refusal` is then reported as the cause.
  */
 export function neverCommitted(
   hash: string,

@@ -16,7 +16,7 @@ import { NoConnectionError } from '../errors.ts'
 import type { PushTransport, Transport } from '../transport.ts'
 import { hasLeft } from './refusal.ts'
 
-/** The default of `rateTimeoutMs`. With the lowest rate, the largest request is paid for after 17 minutes. */
+/** The default of `rateTimeoutMs`. It is longer than the 17 minutes for which the largest request uses up the lowest rate. */
 const RATE_TIMEOUT_MS_DEFAULT = 1_200_000
 /** The time limit when the refusals do not say how long to wait. */
 const BLIND_TIMEOUT_MS = 120_000
@@ -219,7 +219,10 @@ class Pacer implements Pace {
   }
 }
 
-/** Ends a request with an error. A refusal is no proof, so a transaction that has left the client once never ends with an error that denies it. */
+/**
+ * Ends a request with an error. A transaction that was sent and refused before gets that refusal instead of an error which says that it was
+ * never sent, because a refusal does not prove that no node has it.
+ */
 function rejectJob({ isTransaction, refusal, reject }: Job, error: unknown): void {
   reject(isTransaction && refusal !== undefined && !hasLeft(error) ? refusal : error)
 }

@@ -8,7 +8,7 @@ export const POLL_FIRST_MS = 10
 export const POLL_MS = 100
 /** The interval of requests for receipts while the node limits this client. */
 const LIMITED_MS = 500
-/** The number of requests for receipts that reading a block must save to be worth the block's size. */
+/** New blocks are read only if more than this many transactions wait for each of them. With fewer, requesting each receipt costs less. */
 const WAITERS_OF_A_BLOCK = 4
 
 /** The place of one transaction in the watch. */

@@ -350,7 +350,8 @@ export class Contract<const TAbi extends LooseAbi = Abi> {
     }
     const formsNow = async () =>
       areDated(forms) ? formsAt(forms, await client.getBlockNumber()) : forms
-    // The answer to a call does not name its block, so a call is repeated if a version has begun meanwhile.
+    // The answer to a call does not name its block, so the call is repeated if another version of the native contract has taken effect
+    // meanwhile.
     for (;;) {
       const before = await formsNow()
       const output = await client.read(from, to, data, abi)

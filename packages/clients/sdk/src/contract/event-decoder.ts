@@ -50,8 +50,8 @@ export class EventDecoder {
   }
 
   /**
-   * The events in logs of any contracts, and the logs of `own` that cannot be decoded. With `isCareful`, an event of another
-   * contract is left out if this ABI could swap its values.
+   * The events in logs of any contracts, and the logs of `own` that cannot be decoded. With `isCareful`, an event of another contract is
+   * left out if decoding it with this ABI could assign its values to the wrong parameters.
    */
   readAll(
     logs: readonly ReceiptLog[],

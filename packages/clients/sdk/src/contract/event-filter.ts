@@ -65,7 +65,7 @@ export class EventSelection {
     return this.#conditions.get(item)?.every(({ name, values }) => values.has(args[name])) ?? false
   }
 
-  /** Whether a log could be wanted, for all that can be said without its declaration. */
+  /** Whether a log could match, judged without decoding it: its topics or data must contain one of the wanted words, if there are any. */
   mayAccept({ topics, data }: ReceiptLog): boolean {
     if (this.words === undefined) return true
     const digits = toHex(concatBytes(...topics, data))
@@ -110,7 +110,7 @@ function conditionOf(
   )
   return {
     name,
-    // An event has only the hash of an indexed text, so programs pass that hash too.
+    // An event has only the hash of an indexed text, so the given values are also accepted as they are: a program may pass that hash.
     values: new Set<unknown>(!isWord && input.indexed === true ? [...values, ...given] : values),
     words: isWord ? encoded.map((one) => toHex(one)) : undefined,
   }

@@ -30,8 +30,8 @@ export interface ContractResult<
   /** What the function has returned, in the form of `call`: a list, in which structs are lists too. */
   readonly values: FunctionResults<TAbi, TName, TArgs>
   /**
-   * Events of this ABI. Those of other contracts have `emitter`, and are left out if this ABI could swap their values. Decode
-   * them from `receipt.logs` with `decodeEvents` of their own contract.
+   * Events of this ABI. Those of other contracts have `emitter`, and are left out if this ABI could assign their values to the wrong
+   * parameters. Decode them from `receipt.logs` with `decodeEvents` of their own contract.
    */
   readonly events: readonly ContractEvent<TAbi>[]
   /** An error for each log of this contract that is missing in `events`. They are not thrown, because the transaction is committed. */

@@ -27,7 +27,10 @@ import * as declared from '@bcos-ts/protocol/internal/methods'
 import { ask } from '../client/ask.ts'
 import type { Client } from '../client/client.ts'
 
-/** The most uploads of one client at a time. With the lowest rate, each still sends a piece before the node ends it as idle. */
+/**
+ * The most uploads of one client at a time. With this many, even at the lowest rate each upload sends its next piece before the node ends
+ * it as idle.
+ */
 const UPLOADS_MAX = 8
 const BUSY_MS = 1000
 /** The most attempts to begin an upload on a busy node. The node ends abandoned uploads after ten minutes, so this many attempts outlast them. */

@@ -178,7 +178,7 @@ class Source {
     return first > last ? [] : [...found, await this.block(last)]
   }
 
-  /** The blocks up to the trusted one, or up to the first that most sealers of this block have signed. */
+  /** The blocks after `own` that confirm it: up to the trusted block, or up to the first one that most sealers of `own` have signed. */
   async later(own: Block, options: EvidenceOptions): Promise<readonly Block[]> {
     const { trustedBlock: trusted = 0, waitMs = 0, makeBlockWith: account } = options
     const client = this.#client
@@ -202,7 +202,10 @@ class Source {
     return isDone() ? blocks : blocks.slice(0, 1)
   }
 
-  /** The lineages that show the group of the anchor, and that of the block of an Ethereum transaction. */
+  /**
+   * The chains of headers that prove to which group the anchor block `start` belongs. For an Ethereum transaction, which names no group,
+   * they prove that for its block too.
+   */
   async lineages(
     start: number,
     { group, chainId, blockNumber }: EvidenceSummary,
@@ -215,7 +218,7 @@ class Source {
     return [...ofStart, ...(await this.#lineage(blockNumber, count))]
   }
 
-  /** Shows the group of a block with at most `count` blocks up to it. Block 1 needs none: it follows the genesis block. */
+  /** The chain of at most `count` headers that ends with block `last` and proves its group. Block 1 needs none: it follows the genesis block. */
   async #lineage(last: number, count: number): Promise<readonly EvidenceLineage[]> {
     if (last <= 1) return []
     const headers: string[] = []
@@ -257,8 +260,8 @@ class Source {
   }
 
   /**
-   * The changes of the sealers that lead from `start` to `goal`, until most of the known sealers are signers of `goal`, as far as they can
-   * be proven.
+   * Collects the changes of the sealers from `start` on, until most of the sealers after the last change have signed `goal`, or until no
+   * further change can be proven.
    */
   async changes(
     start: BlockHeader | undefined,

@@ -26,8 +26,7 @@ export function genesisOf(header: BlockHeader | undefined, suite: CryptoSuite): 
   if (header?.number !== 0) throw new InvalidEvidenceError('it has no genesis block')
   const mark = fromUtf8(header.extraData[0] ?? new Uint8Array())
   const [, chainId] = /-ethereum-(\d+)-/.exec(mark) ?? []
-  // Of the numbers after `-storage-` in the genesis mark, only the flags of newer chains and the count of transactions are before the gas
-  // limit.
+  // In the genesis mark, `-storage-` is followed by the flags (only on newer chains), the count of transactions, and then the gas limit.
   const [, gasLimit] = /-storage-(?:(?:0|9223372036854775808)-)?\d+-(\d{6,})/.exec(mark) ?? []
   return {
     hash: hashHeader(header, suite),

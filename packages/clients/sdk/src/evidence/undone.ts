@@ -20,9 +20,10 @@ export const REBUILD =
 const REFUSALS: ReadonlySet<string | undefined> = new Set(['permission denied', 'account frozen'])
 
 /**
- * Whether a refused CREATE can have happened. A failed transaction is undone completely. The sender of a successful
- * creation may create. Native contracts run no code, except for a successor, and the extension `ethereum` undoes nothing. Nor has one
- * happened beside a log `HiddenPayment`, the only one of its contract with one topic: it would have emptied or prevented that log.
+ * Whether a refused CREATE can have undone writes of this transaction. It cannot in a failed transaction, which is undone completely; in a
+ * successful creation, whose sender may create; in a call of a native contract, which runs no code unless it acts for a successor; or with
+ * the extension `ethereum`, where a refusal undoes nothing. Nor can it if there is a log `HiddenPayment`, the only log of its contract with
+ * one topic: a refused CREATE would have emptied or prevented that log.
  */
 export function canHaveUndoneWrites(summary: EvidenceSummary, hasEthereum: boolean): boolean {
   const { status, isCreation, contract, group, events } = summary

@@ -184,7 +184,7 @@ function bySealers(all: Checked, anchor: Extract<EvidenceAnchor, { sealers: unkn
   if (anchor.ethereumChainId !== undefined && !isKnown) {
     throw new UntrustedEvidenceError(`it is not about chain id ${anchor.ethereumChainId}`)
   }
-  // An anchor without a group confirms any group of these sealers, and a chain id then names it.
+  // An anchor without a group accepts any group of these sealers. The transaction's chain id then identifies the group.
   const isNamedByChain = anchor.group === undefined && !isKnown && hasChainId(all)
   if (isNamedByChain && !showsGroup(all)) return { ...signed, hasEthereum: false }
   return { ...signed, ...groupOf(all, isKnown) }
@@ -206,7 +206,7 @@ function byBlock(all: Checked, anchor: Extract<EvidenceAnchor, { blockHash: unkn
     )
   }
   const signed = bySignatures(all, sealersOf(start, all), start.number)
-  // The anchor counts as the block's parent only without changes of the sealers, because those can be from another group.
+  // The anchor counts as the block's parent only if no change of the sealers was used, because such a change can come from another group.
   const isParent = to0x(block.header.parentHash) === hash && signed.changes === 0
   if (isParent && !showsGroup(all) && descentOf(start) === undefined) {
     return { ...signed, hasEthereum: false }

@@ -58,7 +58,8 @@ export class NativeContract {
   readonly address: Address
 
   static {
-    // A `HiddenWallet` queues its calls only behind marked methods, which always end. An override or a wrapper lacks the mark.
+    // These methods get the mark `isOfSdk` because they always end. A `HiddenWallet` lets a call wait for an earlier one only if that one
+    // uses a marked method. An override or a wrapper lacks the mark.
     for (const name of ['write', 'writeAndDecode'] as const)
       Object.assign(this.prototype[name], { isOfSdk: true })
   }

@@ -98,7 +98,7 @@ export function accountOfSuccessor(
   }
 }
 
-/** The rights that a closed group stores for an account that may not write there. `undefined` for all others. */
+/** If the group is closed and does not let this account write: the rights that the group stores for the account, as text. Otherwise `undefined`. */
 async function rightsIfRefused(client: Client, address: string): Promise<string | undefined> {
   const read = async (name: string, of?: string): Promise<string | undefined> =>
     (await readIfPresent(client, [GROUP_MEMBERS_ADDRESS, name, of], ['string']))?.[0]

@@ -60,8 +60,9 @@ export class Permission {
   }
 
   /**
-   * Lets an account write a user table. The first grant for a table with an owner lists that owner too, in a transaction before. For a
-   * table without an owner it refuses a contract, because the chain would then refuse every write through that contract.
+   * Lets an account write a user table. Before the first grant for a table with an owner, a separate transaction grants the right to that
+   * owner too. For a table without an owner, a grant to a contract is refused, because the chain would then refuse every write through that
+   * contract.
    */
   async grantUserTable(table: string, account: Address): Promise<NativeResult> {
     if (
@@ -224,7 +225,7 @@ function unlessGranted(error: unknown): void {
   if (!isGranted) throw error
 }
 
-/** Adds advice to the refusal of a table's second owner: the console command that lets the address write too. */
+/** Adds advice to the error that a table has an owner already: the console command that lets the address write too. */
 function withWayOn(error: unknown, command: string): unknown {
   if (!isBcosError<TransactionFailedError>(error, 'SDK_TRANSACTION_FAILED')) return error
   if (!error.details.reason.endsWith(' already.')) return error

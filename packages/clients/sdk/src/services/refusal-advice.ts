@@ -1,5 +1,5 @@
 /**
- * Names a way on after a system contract has refused a write.
+ * Advises what the user can do after a system contract has refused a write.
  * @module
  */
 import { isBcosError } from '@bcos-ts/common/internal'
@@ -22,7 +22,8 @@ export async function adviceOnRefusal(
   try {
     return await findAdvice(contract, call, result)
   } catch (error) {
-    // The refusal matters more than the failure of a further request.
+    // Finding the advice needs requests to the node. If one fails, the advice is left out, so that the caller still gets the contract's
+    // refusal.
     if (isBcosError(error)) return undefined
     throw error
   }

@@ -23,7 +23,7 @@ export class SystemContractError extends SdkError<
 > {
   /** The receipt of the refused transaction; `undefined` if the client has sent none. */
   readonly receipt: TransactionReceipt | undefined
-  /** Who may make the refused write, or another way on. The error's message ends with this advice. */
+  /** Who may make the refused write, or what else the user can do. The error's message ends with this advice. */
   readonly advice: string | undefined
 
   constructor(name: string, { code, message, receipt, advice }: Refusal) {

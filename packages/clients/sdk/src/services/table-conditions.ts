@@ -67,7 +67,8 @@ export function readCondition(
       if (operation in parts)
         comparisons.push({ field, operation, value: textOf(field, parts[operation]) })
     }
-    // The contract reports a misspelled operation, except for a field that it skips.
+    // A misspelled operation is left for the contract to report. The contract does not report it for a field that it skips, so such a field
+    // is refused here.
     if (Object.keys(parts).some((name) => !OPERATIONS.some((known) => known === name)))
       assertComparedField(field)
   }
@@ -76,7 +77,10 @@ export function readCondition(
   return { json: jsonOf(sent), comparisons, ...windowOf(limits, isWrite) }
 }
 
-/** A range of rows as the text `offset,count`. Only a write refuses further members, because programs pass `select` their own page objects. */
+/**
+ * A range of rows as the text `offset,count`. Other members than `offset` and `count` are refused only for a write, because programs pass
+ * their own page objects, which have more members, to `select`.
+ */
 function limitOf({ offset = 0, count, ...others }: Range, isWrite: boolean): string {
   const [other] = Object.keys(others)
   if (isWrite && other !== undefined)

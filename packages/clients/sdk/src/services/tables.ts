@@ -47,7 +47,7 @@ export interface TableDescription {
 const WORD = 32
 /** Rows that one call reads for a range. */
 const PAGE = 2000
-/** Rows that a page repeats, to show that they have not moved. */
+/** The number of rows by which each page overlaps the previous one, to detect that a new block has moved the rows in between. */
 const OVERLAP = 20
 
 const METHOD_NOT_FOUND = -32_601
@@ -86,8 +86,8 @@ export class Tables {
   #asksNode = true
 
   /**
-   * A comparison such as `gt` is checked by the node or by this class, on all rows of the key. With `checksRows: false` the chain compares,
-   * and misses all but whole numbers.
+   * By default, the node or this class checks a comparison such as `gt` on all rows of the key. With `checksRows: false` the contract does,
+   * and finds only values that are whole numbers.
    */
   constructor(
     client: Client,

@@ -111,7 +111,8 @@ export class BlockWatch implements Subscription {
         const { next, height } = await realign()
         this.#next = next
         this.#height = Math.max(this.#height, height)
-        // One block is reported despite a new doubt, because requests that wait for a rate raise one each time.
+        // The next block is reported even if `doubt` was called again meanwhile. Each request that waits for the rate causes such a call,
+        // so the subscription would otherwise make no progress.
         if (this.#end.isOver || next > height) continue
       }
       if (this.#next > this.#height) break

@@ -31,13 +31,19 @@ export class Trail {
     this.#last = number
   }
 
-  /** Whether the node has the block of the trail before this one. A restore between two requests shows no other sign. */
+  /**
+   * Whether the node's block before `number` is still the one that the subscription has read. Nothing else reveals a restore between two
+   * requests.
+   */
   async continuesWith(block: SharedBlock, number: number): Promise<boolean> {
     const hash = this.#hashes.get(number - 1)
     return hash === undefined || hash === (await block.previousHash())
   }
 
-  /** The block after those that a node of this height shares with the trail; `undefined` when that is not known. */
+  /**
+   * The next block to read, if the node's chain agrees with the trail up to `height` or the trail's end. Otherwise the trail is cleared,
+   * and the result is `undefined`.
+   */
   async next(reads: SharedReads, height: number): Promise<number | undefined> {
     const number = Math.min(height, this.#last)
     const hash = this.#hashes.get(number)

@@ -39,7 +39,7 @@ const BEYOND_LIMITS: ReadonlySet<number> = new Set([
 ])
 /** The most logs that wait for the listener. With more, the search of the node pauses. */
 const WAITING_MAX = 10_000
-/** The fewest blocks behind the first one for which the index is searched. With fewer, reading them is faster. */
+/** The index is searched only if the range has at least this many blocks after its first one. With fewer, reading the blocks is faster. */
 const INDEX_BLOCKS_MIN = 3
 /** The codes of a node that does not know the index, and of a group without one. */
 const NO_INDEX: ReadonlySet<number> = new Set([-32_601, -100_010])
@@ -172,7 +172,8 @@ export class EventWatch implements Subscription {
       }
     } catch (error) {
       if (lacksIndex(error)) reads.usesIndex = false
-      // The blocks that were searched may be abandoned, so the position alone says where to go on.
+      // A restore may have abandoned the searched blocks, so none counts as complete: reading goes on from the position of the last
+      // delivered log.
       if (isBcosError(error, 'SDK_ABANDONED_BLOCK')) return undefined
     }
     return done

@@ -47,8 +47,8 @@ const QUERIES_MAX = 16
 /** Matches the kinds of gap despite which the list of logs is complete up to `indexedBlock`. */
 const HARMLESS_GAP = /^(?:undone|undecoded|behind)$/
 /**
- * Matches a word that fits into an address, and so can be searched for as a party. As a party, the index also finds an address behind other
- * bytes, which decoders ignore.
+ * Matches a word that fits into an address, and so can be searched for with the filter `party`. That filter also finds an address whose
+ * word has other leading bytes, which decoders ignore.
  */
 const SHORT_WORD = /^0{24}/
 

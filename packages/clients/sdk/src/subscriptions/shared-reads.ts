@@ -73,7 +73,10 @@ export class SharedReads {
     }
   }
 
-  /** Requests the height. The request with which a subscription starts does not wait, so that no later transaction of the client overtakes it. */
+  /**
+   * Requests the height. With `isStart`, for a subscription that starts, the request is sent at once, so that no later transaction of the
+   * client overtakes it.
+   */
   height(isStart = false): Promise<number> {
     return this.#ask(
       isStart ? 'start' : 'height',

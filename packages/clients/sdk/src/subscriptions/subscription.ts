@@ -25,7 +25,7 @@ export interface WatchOptions {
 /** Pause before a listener that has failed is called again. It doubles. */
 const AGAIN_FIRST_MS = 100
 const AGAIN_MAX_MS = 5000
-/** Refusals in a row that end a subscription. `getToken` can replace a token that has just expired before that. */
+/** The number of refusals of the access token in a row that ends a subscription. Until then, `getToken` can replace a token that has just expired. */
 const REFUSALS_MAX = 3
 
 /** Ends a subscription and reports its errors. */

@@ -120,7 +120,8 @@ class Failover implements Transport {
       try {
         return await run(member)
       } catch (error) {
-        // The error of a change must show that an earlier node has received it.
+        // Once a node may have received a request with side effects, a later error that says "not sent" must not replace the error of that
+        // node.
         const isSent =
           !isBcosError<NoConnectionError>(error, 'SDK_NO_CONNECTION') || error.details.wasSent
         if (isSent || !hasLeft) lastError = error

@@ -57,7 +57,10 @@ const UNSENT: ReadonlySet<unknown> = new Set([
 /** Errors of a connection that the other side has closed. */
 const CLOSED: ReadonlySet<unknown> = new Set(['UND_ERR_SOCKET', 'ECONNRESET', 'EPIPE'])
 
-/** `fetch` with an own certificate authority, where the platform allows one. Its type names no `#` import, which older resolutions lack. */
+/**
+ * `fetch` with an own certificate authority, where the platform allows one. Its type is written out so that the declaration file needs no
+ * `#` import, which older module resolutions cannot resolve.
+ */
 export const trustingFetch: (url: string, init: FetchInit, ca?: string) => Promise<Response> =
   fetchOfPlatform
 
@@ -71,7 +74,10 @@ export function httpTransport(init: HttpTransportInit): Transport {
   return transportOver(sendByFetch, init)
 }
 
-/** {@link httpTransport} for our own programs, which need less time without `fetch`. An application may rely on its `fetch`. */
+/**
+ * Like {@link httpTransport}, but faster for a loopback address, because it avoids `fetch`. It is only for the programs of bcos-ts: an
+ * application may rely on its own `fetch` being used.
+ */
 export function localTransport(init: HttpTransportInit): Transport {
   if (!isLoopbackUrl(init.url)) return httpTransport(init)
   return transportOver(

@@ -12,7 +12,10 @@ const BYTES_OF_AN_ANSWER = 131_072
 const MESSAGES_OF_A_REQUEST = BYTES_OF_A_REQUEST / MESSAGE_BYTES_MIN
 /** Maximum number of messages per second that are still read from the WebSockets of a client that is over its rate. */
 const EXCESS_RATE = 1000
-/** The part of a client's budget, in seconds of its rate, that pushes leave to requests once they have used their half of the rate. */
+/**
+ * The part of a client's budget that is reserved for its requests, in seconds of its rate. While less than this is left, pushes get only
+ * half of the rate.
+ */
 const RESERVE_SECONDS = 2
 
 /** How many requests an answer or a push of this size counts as. */

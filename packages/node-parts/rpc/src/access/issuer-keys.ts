@@ -76,7 +76,10 @@ export class IssuerKeys {
     return isValid ? this.#keys : []
   }
 
-  /** The keys after a further attempt, for a token that fits none. `undefined` when no attempt can be made now. */
+  /**
+   * Loads the keys again, for a token that none of the known keys has signed. `undefined` when the keys come from a file, when the pause
+   * between two loads has not passed, or when loading fails.
+   */
   async renewed(): Promise<readonly JWK[] | undefined> {
     const isPaused = this.#loading === undefined && this.#ageOf(this.#pausedAtMs) < PAUSE_MS
     if (this.#isFile || isPaused) return undefined

@@ -6,7 +6,7 @@ import { rolesInClaim } from '@bcos-ts/common/internal'
 import { Refusal } from './refusal.ts'
 import { includesMethod, parseGroups, parseMethods, type Rights } from './rights.ts'
 
-/** The widest rights that a JWT can have, and the claim in which it names its own part of them. */
+/** The widest rights that a JWT can have, and the claim in which each JWT lists the methods that it has of them. */
 export interface JwtRights extends Rights {
   /** The claim that lists the methods of a JWT, such as `roles`, or a path such as `realm_access.roles`. @default every JWT has all of `methods` */
   readonly methodsClaim?: string | undefined

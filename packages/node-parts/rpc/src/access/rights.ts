@@ -21,8 +21,8 @@ export const METHODS_FORM: string = `sets (${SETS.join(', ')}) or methods (getCo
 export const GROUPS_FORM: string = `numbers from 1 to ${GROUP_ID_MAX}, separated by commas, or all`
 
 /**
- * The set of methods for each namespace of Ethereum, for names that are not built in and so have no declaration. A program may have added
- * such a method, and a client with the right to read is told that an unknown one does not exist.
+ * The set, such as `read`, of a method that is in a namespace of Ethereum but is not built in, and so has no declaration. A program may
+ * have added such a method. If none has, a client with the right to read is told that the method does not exist.
  */
 const ETHEREUM_NAMESPACES: readonly (readonly [RegExp, Access])[] = [
   [/^eth_send/, 'send'],
@@ -45,7 +45,10 @@ export function setOf(method: string): Access | undefined {
   )
 }
 
-/** Whether a method can be repeated: a client loses nothing when it must ask again. */
+/**
+ * Whether a client loses nothing when it must repeat a request of this method. Only the answer of such a method may be replaced by a
+ * refusal for the rate.
+ */
 export function isRepeatable(method: string): boolean {
   return REPEATABLE.has(setOf(method)) && declarationOf(method)?.keepsState !== true
 }
@@ -54,7 +57,7 @@ export function isRepeatable(method: string): boolean {
 export function includesMethod(list: readonly string[], method: string): boolean {
   const set = setOf(method)
   if (set === 'management') return false
-  // Neither `all` nor `get*` was meant to include secrets.
+  // The methods for documents give access to secrets, so a list must name them or their set: `all` and `get*` do not include them.
   if (set === 'documents') return list.includes(set) || list.includes(method)
   return list.some(
     (one) =>

@@ -83,7 +83,7 @@ function chainOf(pair: TlsPair, nowMs: number): TlsChain {
   return { leaf, pair, path, top, publicRoot, lacksIssuer, endMs, flaw }
 }
 
-/** Why the clients of a working certificate would refuse its successor, although that is sound by itself. */
+/** Why the clients that accept the `working` certificate would refuse the `next` one, although that one is valid by itself. */
 export async function flawOfSuccessor(
   next: TlsChain,
   working: TlsChain,

@@ -77,7 +77,7 @@ export class Exchange implements WriteListener {
   #push<T>(format: FrameFormat<T>, receipt: T): void {
     const bytes = this.#session.sendAs(format, this.#seq, receipt)
     this.#parts.countReceipt(this.groupId, bytes)
-    // A receipt is the second answer to a request that has been admitted, so it does not wait.
+    // A receipt is charged to the client's rate but never waits for it, because its request has been admitted already.
     this.#session.grant?.chargeAnswer?.(bytes)
   }
 }

@@ -2,9 +2,9 @@ import type { Timers } from '@bcos-ts/common'
 
 /** Time after which the next request starts although its predecessor still waits, for example for a thread. */
 const HEAD_START_MS = 1
-/** Maximum number of requests of one client in progress. It is above the number of calls that may wait for their thread. */
+/** Maximum number of requests of one client in progress. It is higher than the number of contract calls that may wait for a thread. */
 const OPEN_MAX = 256
-/** Maximum number of unanswered transactions of one client. They are those that arrive while another thread executes a block. */
+/** Maximum number of unanswered transactions of one client. Such transactions pile up while another thread executes a block. */
 const SUBMISSIONS_MAX = 2048
 
 /** A request that has not started. */
@@ -41,7 +41,7 @@ export class RequestQueue {
   #isHeld = false
   #isWoken = false
 
-  /** `whenSubmitted` resolves when later requests will find the transactions so far. */
+  /** `whenSubmitted` resolves when the transactions that were submitted so far are visible to later requests. */
   constructor(timers: Timers, whenSubmitted: () => Promise<void>) {
     this.#timers = timers
     this.#whenSubmitted = whenSubmitted

@@ -1,6 +1,6 @@
 import { TextWriter } from '../views/text-writer.ts'
 
-/** One write takes no further frame after this many bytes. */
+/** Once a write has this many bytes, no further frame is added to it. */
 const JOINED_BYTES = 200_000
 
 /** A listener that is told when its frame has been sent. */

@@ -65,7 +65,7 @@ export class ClientMemory {
     }
     holder.bytes += bytes
     this.#bytes += bytes
-    // A single client has its own limit.
+    // The last client with memory is not disconnected here, because a separate limit applies to each single client.
     while (this.#bytes > this.#init.bytesMax && this.#holders.size > 1) {
       this.#drop(this.#heaviest(), 'clients together keep too much')
     }

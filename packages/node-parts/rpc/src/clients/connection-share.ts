@@ -63,7 +63,7 @@ export class ConnectionShare {
     }
   }
 
-  /** The address with the most connections, counting the new connection. At equal numbers, the address of the newcomer is chosen. */
+  /** The address with the most connections, counting the new connection from the address `newcomer`. In a tie, `newcomer` is chosen. */
   #busiest(newcomer: string): [string, Set<Connection>] {
     let busiest: [string, Set<Connection>] | undefined
     let most = 0

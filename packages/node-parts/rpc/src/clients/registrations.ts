@@ -64,8 +64,9 @@ export class Registrations {
   }
 
   /**
-   * The client that must give up a registration to make room. Anonymous clients give way to all others. Among equals, the largest gives way
-   * to one that stays smaller.
+   * The client that must give up a registration to make room for the asking client, which would then use `wanted` bytes. It is the
+   * anonymous client that uses the most memory or, if there is none, the named one that does. An anonymous client never displaces a named
+   * one, and a client displaces one of its own kind only if that one uses more than `wanted`.
    */
   #loserTo(isAnonymous: boolean, wanted: number): Account | undefined {
     const all = [...this.#accounts.values()]

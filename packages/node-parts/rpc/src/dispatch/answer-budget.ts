@@ -12,8 +12,8 @@ interface Searches {
 }
 
 /**
- * Counts the answers that one thread builds for clients with a rate. The port admits many requests before the first
- * is answered, so only this thread can check the debt before each piece of work. It counts a part of what the port
+ * Counts the answers that one thread builds for clients with a rate. The JSON-RPC port admits many requests before the first is answered,
+ * so only this thread can check before each piece of work whether the client's rate is used up. It counts only a part of what the port
  * counts, and therefore never refuses a client that is within its rate.
  */
 export class AnswerBudget {

@@ -27,7 +27,7 @@ export interface DispatchParts {
   readonly measure: (groupId: number, bytes: number, answer: string, startMs: number) => void
 }
 
-/** A transaction on its way through the intake. A transport says where its answer goes. */
+/** A raw transaction on its way through the intake to the pool. Each transport has a subclass that sends the answer. */
 export abstract class RawSubmission implements SubmissionRequest, IntakeListener {
   readonly kind: SubmissionRequest['kind'] = OF_2X
   readonly call: Call

@@ -92,8 +92,8 @@ export class Router {
   }
 
   /**
-   * Throws unless a request is for this group. The entrance of a group answers nothing about its node or another group, because a group on
-   * its own thread could not.
+   * Throws unless a request is about this group. The entrance of a group refuses requests about the node or another group, because a group
+   * that runs on its own thread could not answer them.
    */
   assertOfGroup({ dialect, method, params }: ParsedRequest, groupId: number): void {
     const target = dialect === '2.x' ? this.#find(method).target : this.#ethereum.targetOf(method)

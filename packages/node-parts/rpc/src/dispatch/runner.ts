@@ -16,7 +16,7 @@ import { DIALECTS } from './dialects.ts'
 
 /** Maximum number of characters in all answers of a batch. Later requests of the batch are refused. */
 const BATCH_ANSWER_MAX = 104_857_600
-/** Matches the methods that search logs. They collect their large answers with pauses, so many could run at once. */
+/** Matches the methods that search logs. Their number is limited: a search pauses while it collects its large answer, so many could run at once. */
 const SEARCH = /^eth_get(?:Logs|FilterLogs|FilterChanges)$/
 
 /** Calls the method of a request. */
@@ -66,7 +66,10 @@ export class Runner {
     })
   }
 
-  /** Checks the debt of a client before a method runs, and again before a late result is encoded. */
+  /**
+   * Wraps `run` so that it refuses a client whose rate is used up: before the method runs, and again before the asynchronous result of a
+   * repeatable method is encoded.
+   */
   #withinRate<T extends ParsedRequest>(run: Run<T>, client: string, rate: number) {
     const budget = this.#budget
     const checked: Run<T> = (request) => {

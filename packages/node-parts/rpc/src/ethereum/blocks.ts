@@ -35,8 +35,8 @@ function byNumber(read: BlockReader): EthereumMethod['run'] {
 }
 
 /**
- * Asks the group for a recent block before it reads, because tools take the time from the latest block. Each method has its own share of
- * such blocks, so polling one method leaves a client the share of another.
+ * Runs `read` after asking an idle group for a recent block, because tools take the current time from the latest block. The blocks that a
+ * client can cause are limited for each method separately, so polling one method does not use up the limit of another.
  */
 function whenRecent(
   { group, client = '' }: Context,

@@ -30,7 +30,7 @@ function readPercentiles(value: JsonValue | undefined): readonly number[] {
   return all
 }
 
-/** The tips at which these shares of the block's gas are reached. */
+/** The tip at each percentile of the block's gas, with the transactions sorted by their tips. */
 function rewardsOf(block: ListedBlock, percentiles: readonly number[]): JsonValue {
   const { baseFee } = block
   const tips = block.transactions

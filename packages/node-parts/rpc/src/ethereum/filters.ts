@@ -158,7 +158,10 @@ export class Filters {
     })
   }
 
-  /** Makes room for a filter: the client with the most filters loses its oldest, unless the asker would then have more. */
+  /**
+   * Makes room for a new filter of `asker`: the client with the most filters loses its oldest, unless `asker` would then have more than
+   * that client. Returns whether a filter was removed.
+   */
   #makeRoom(asker: string): boolean {
     const counts = new Map<string, number>()
     for (const { client } of this.#filters.values())

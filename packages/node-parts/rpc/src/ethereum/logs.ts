@@ -161,7 +161,7 @@ async function scan(
   const guide = new LogGuide(criteria.pattern)
   const readFew = () => logsAt(context, criteria, next, guide.placesIn(next))
   const readWhole = () => {
-    // A development chain can go back during a pause.
+    // A development chain can be rewound while the search pauses, so this block may no longer exist.
     if (next > group.chain.height()) return undefined
     const block = listedBlock(context, next)
     const bloom = blockBloom(block, suite)
@@ -190,7 +190,7 @@ async function scan(
     const limit = next > from ? exceeded(logs.length + found.logs.length, bytes) : undefined
     if (limit !== undefined) return { logs, next, limit }
     for (const log of found.logs) logs.push(log)
-    // Hexadecimal digits double the data.
+    // The data count twice, because the answer has two hexadecimal digits for each byte.
     const hasRoom = collect(2 * found.bytes + LOG_BYTES * found.logs.length)
     if (!hasRoom && next < to) return { logs, next: next + 1, limit: BUSY }
   }
@@ -267,7 +267,7 @@ export async function allLogs(
   }
   const { logs, next, limit } = await scanLogs(context, index, { criteria, from, to })
   if (limit !== undefined) throw overLimit(`${limit}; ${advice(next - 1)}`)
-  // A development chain can go back during the search.
+  // The height is checked again, because a development chain can be rewound during the search.
   assertReached(context.group.chain, to)
   return logs
 }

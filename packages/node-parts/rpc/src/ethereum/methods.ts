@@ -91,7 +91,10 @@ export class EthereumMethods {
     throw unavailable(method, `: set rpc.enable_${method.split('_')[0]}=true in config.ini`)
   }
 
-  /** The group that a URL path selects. A group that has failed and will continue keeps `/`: its clients must not see another chain. */
+  /**
+   * The group that a URL path selects. `/` means the lowest group id, also while that group has failed and waits to continue, so that its
+   * clients never get answers from another group.
+   */
   groupAt(path: string, { groups }: Pick<RpcCaller, 'groups'>): GroupService {
     const { node } = this.#parts.services
     const named = (GROUP_PATH.exec(path) ?? NUMBER_PATH.exec(path))?.[1] ?? ''

@@ -74,7 +74,7 @@ export class Subscriptions {
       const criteria = new LogCriteria(optional(readObject, options, 'filter') ?? {})
       this.#keep(id, { next, criteria }, criteria.bytes)
     } else if (kind === 'newPendingTransactions') {
-      // The filter is charged to the client.
+      // Unlike the other subscriptions, this one is not charged to the client here, because its filter is charged already.
       this.#all.set(id, { filter: await this.#ask('eth_newPendingTransactionFilter', [options]) })
       this.#wake()
     } else throw unexpected(kind, 'subscription', '"newHeads", "logs" or "newPendingTransactions"')
@@ -104,14 +104,17 @@ export class Subscriptions {
   }
 
   #onBlock(number: number): void {
-    // A development chain can go back.
+    // After a development chain was rewound, a block number can come again, so each subscription returns to that block.
     for (const one of this.#all.values()) if ('next' in one) one.next = Math.min(one.next, number)
     if ([...this.#all.values()].some((one) => 'next' in one && one.criteria === undefined))
       void setImmediate().then(() => this.#watchHeight())
     this.#wake()
   }
 
-  /** Asks for the height of the group, because an idle group makes blocks as confirmations only for clients that ask for it. */
+  /**
+   * Asks for the height of the group, to show that a client watches it. Only then does an idle group make further blocks, which serve as
+   * confirmations.
+   */
   #watchHeight(): void {
     this.#ask('eth_blockNumber', []).catch(() => {})
   }

@@ -99,7 +99,8 @@ function traceCall(context: Context, [call, block, options]: Params): Promise<Js
   const tracer = readTracer(options, CALL_OPTIONS)
   const { stateOverrides, blockOverrides, txIndex } = readOptions(options)
   const index = optional(readQuantity, txIndex, 'txIndex')
-  // With a number instead of a tag, the call sees the time of its block, and stays in it after a commit.
+  // With `txIndex`, a tag such as `latest` is replaced by its number. The call then sees the time of that block, and stays in that block if
+  // another one is committed meanwhile.
   const at = index === undefined ? block : quantity(knownBlock(context.group.chain, block))
   const simulation = simulationOf(context, [call, at, stateOverrides, blockOverrides])
   const position = index === undefined ? undefined : positionOf(context, simulation, index)

@@ -156,7 +156,10 @@ export class EventPush {
     this.#schedulePass(watch)
   }
 
-  /** The blocks after `height` no longer exist. A filter that has sent their logs ends, and the others search their successors. */
+  /**
+   * Tells the filters that the blocks after `height` no longer exist. A filter that has sent logs of those blocks ends. The other filters
+   * search the blocks that replace them.
+   */
   rewind(groupId: number, height: number): void {
     for (const filter of this.#watches.get(groupId)?.filters ?? []) {
       if ((filter.sentBefore ?? 0) <= height + 1) {
@@ -168,7 +171,7 @@ export class EventPush {
     }
   }
 
-  /** Permissions may have changed, and rates recover: resumes paused filters even without a new block. */
+  /** Resumes paused filters even without a new block, because their clients may have got a permission, or their rates may have recovered. */
   resume(delayMs: number = PASS_DELAY_MS): void {
     for (const watch of this.#watches.values()) {
       if (hasWork(watch, watch.chain?.height() ?? -1)) this.#schedulePass(watch, delayMs)

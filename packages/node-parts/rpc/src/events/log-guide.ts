@@ -48,7 +48,8 @@ export class LogGuide {
 
   /** Asks the index about the blocks from `next` on if that is due. Wait for the promise, if there is one. */
   prepare(group: IndexedGroup, next: number, to: number): Promise<void> | undefined {
-    // A search that has lost its answer first reads some blocks, so that it gets on beside any number of others.
+    // If the cache has evicted this search's answer of the index, the search reads some blocks before it asks again. It therefore makes
+    // progress however many other searches compete for the cache.
     if (next <= this.#knownTo && !answers.has(this.#key))
       [this.#knownTo, this.#askAt] = [-1, next + USEFUL_BLOCKS]
     const height = group.chain.height()
@@ -89,7 +90,10 @@ export class LogGuide {
   }
 }
 
-/** Whether these receipts are cheaper to read one by one than their whole block. Its `count` costs a read. */
+/**
+ * Whether these receipts are cheaper to read one by one than their whole block. `block.count` costs a read, so it is not used for a single
+ * receipt.
+ */
 export function areFew(
   { length }: readonly ReceiptPlace[],
   block: { readonly count: number },

@@ -46,7 +46,7 @@ export function pushedLogs(
   return found
 }
 
-/** The parts of the stored block for few receipts, and otherwise the decoded block. */
+/** The source of a block's receipts: the parts of the stored block if only a few receipts are wanted, and otherwise the decoded block. */
 function itemsOf(
   chain: BlockStore,
   number: number,

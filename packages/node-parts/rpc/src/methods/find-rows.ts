@@ -1,5 +1,6 @@
 /**
- * Compares the rows of a key for the SDK, so that a range costs a client only its own rows. Only in this implementation.
+ * The method `findTableRows`, which only this implementation has. The node tests the rows of a key against the SDK's comparisons, such as a
+ * range of values, so that the client downloads only the matching rows.
  * @module
  */
 import { setImmediate } from 'node:timers/promises'
@@ -60,7 +61,7 @@ async function findRows(
 ): Promise<declared.ResultOf<typeof declared.findTableRows>> {
   const test = rowTest(comparisons, isWrite)
   const storedNames = new Map(comparisons.map(({ field }) => [field, utf8ToText(field)]))
-  // An update can give a row another key, and a table then no longer finds it.
+  // An update can change the key field of a row. A table then no longer finds that row under this key, so it is skipped here too.
   const keyName = isOrdinaryField(keyField) ? utf8ToText(keyField) : undefined
   const found: Record<string, string>[] = []
   let [work, length] = [0, 0]

@@ -53,7 +53,7 @@ export class Intake {
     this.#services = services
   }
 
-  /** Resolves when all transactions so far are in their pool, refused, or ahead of later requests to their thread. */
+  /** Resolves when each transaction so far is in its pool, is refused, or is queued for its group's thread ahead of all later requests. */
   get passed(): Promise<void> {
     return this.#passed
   }

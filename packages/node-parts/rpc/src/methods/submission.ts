@@ -32,7 +32,8 @@ import { assertTimeUnitsFit } from './time-units.ts'
 
 /** How a transaction of 2.x is submitted. A refusal of the pool is thrown, or pushed as a receipt to a caller whose refusals come `later`. */
 export const OF_2X: SubmissionKind = {
-  // Where refusals come later, the pool refuses for a node that is no member.
+  // For a caller whose refusals come `later`, membership is not checked here: the pool refuses the transaction if this node is no member of
+  // the group.
   groupOf: ({ call, groupId }) =>
     call.caller.refusals === 'later' ? groupOf(call, groupId) : activeGroupOf(call, groupId),
   bytesOf: parseBytes,

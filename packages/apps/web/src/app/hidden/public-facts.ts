@@ -18,7 +18,7 @@ export function decimalsOf(contract: NativeContract, asset: string): Promise<num
   )
 }
 
-/** How many offers an account can still take. `ended` remembers the expiry of those that are over, which need no second look. */
+/** How many offers an account can still take. `ended` caches the expiry time of each offer that is over, so that it is not read again. */
 export async function countOpenOffers(
   contract: NativeContract,
   {

@@ -2,7 +2,10 @@ import type { AllianceControl } from '@bcos-ts/alliance'
 import { callServer } from './server.ts'
 
 interface Calls extends AllianceControl {
-  /** Lets a key of this browser write in a group, unless a member has set its right before. It may name the owner that the key should accept. */
+  /**
+   * Lets a key of this browser write in a group, unless a member has set the key's right before. The result may name the member that the
+   * key should accept as its owner.
+   */
   registerKey(input: {
     readonly account: string
     readonly group: number

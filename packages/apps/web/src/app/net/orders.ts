@@ -124,7 +124,7 @@ export async function sendOrder(
   }
 }
 
-/** Waits for an accepted operation. Unlike a repeated request, that adds no line to the log of actions. */
+/** Waits for the outcome of an operation that the service has accepted. Unlike repeating the request, waiting adds no line to the log of actions. */
 export async function awaitOperation(
   groupId: number,
   operation: Operation,

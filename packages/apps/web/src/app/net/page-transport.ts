@@ -58,7 +58,8 @@ export class PageTransport implements Transport {
   #flush(): void {
     const all = this.#waiting
     this.#waiting = []
-    // A node answers a batch in its order, so a search travels alone. The server can also have the index itself.
+    // Each search is sent alone, because a node answers a batch in order and a slow search would delay the rest. Other queries of the index
+    // get batches of their own, because the console's server may answer them from its own index.
     const batches = [
       ...all.filter(isSearch).map((one) => [one]),
       ...batchesOf(all.filter((one) => isOfIndex(one) && !isSearch(one))),

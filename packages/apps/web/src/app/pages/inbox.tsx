@@ -11,7 +11,7 @@ import { useChain } from '../state/chain.ts'
 import { type Translate, useText } from '../state/language.ts'
 import { OnlyFor } from '../state/role.tsx'
 
-/** The buttons of an item that has appeared or moved work after this time. */
+/** How long the buttons of an item stay inactive after it has appeared or moved. */
 const SETTLE_MS = 1000
 
 /** Everything that waits for a decision of this organisation, in all its groups. */

@@ -126,7 +126,7 @@ function useFindings() {
     [],
     EXAMINE_MS,
   )
-  // An unattended examination of a stopped node finds less, so it must not replace one that the user has asked for.
+  // An automatic examination of a stopped node finds less than one that the user has asked for, so it must not replace that one.
   const mayRepeat = useRef(false)
   mayRepeat.current = !answer.isLoading && !(node.kind === 'failed' && isByUser.last)
   const periodMs = node.kind === 'failed' ? EXAMINE_STOPPED_MS : EXAMINE_MS
@@ -144,7 +144,7 @@ function Examination() {
   const { value, error, isAsked, isOld, loadedMs, again } = useFindings()
   const all = value ?? []
   const conditions = all.filter(({ isCondition }) => isCondition === true)
-  // The reasons against production: as for `doctor`, they include the first error of the node.
+  // The reasons why the node may not be ready for production. As in `bcos-ts doctor`, the first error of the node is one of them.
   const reasons = [
     ...all
       .filter(({ state, isCondition }) => state === 'wrong' && isCondition !== true)

@@ -195,7 +195,7 @@ function UnderWay(statement: Statement) {
   )
 }
 
-/** Leaves out the lock with which a repayment begins. The lock says nothing once the repayment is in the statement too. */
+/** Leaves out each movement that locks money for a repayment, if the statement has that repayment too. The lock then adds no information. */
 function withoutSpentLocks(movements: readonly Movement[]): readonly Movement[] {
   const spent = new Set(
     movements.filter(({ kind }) => kind === 'repayment').map((one) => one.offer),

@@ -102,7 +102,7 @@ function useFrameState(route: Route, onLoggedOut: () => void) {
     () =>
       [
         new Client({ transport: new PageTransport(onLoggedOut) }),
-        // The question for the height waits behind no other, so a long search does not look like a frozen node.
+        // This client asks for the height. Its requests skip the queue, so that a long search does not make the node look frozen.
         new Client({ transport: new PageTransport(onLoggedOut, askServerAtOnce) }),
       ] as const,
     [],

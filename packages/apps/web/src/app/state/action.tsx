@@ -18,7 +18,7 @@ import { isStored, useSigner } from './signer.tsx'
 export interface Outcome {
   readonly isGood: boolean
   readonly text: string
-  /** Replaces `text` for a user who has left, and so misses what the page itself shows. */
+  /** Replaces `text` if the user has left the dialog or page before the work ended, and so does not see the result there. */
   readonly lateText?: string
   /** Set if the work has replaced its own form by what shows its success. The form's removal then does not mean that the user has left. */
   readonly isEvident?: boolean
@@ -42,8 +42,8 @@ export interface Action extends Omit<Task, 'run'> {
 let tasks = 0
 
 /**
- * One change at a time, with its outcome. Errors are outcomes too. If the user leaves the dialog or the page meanwhile,
- * `LateOutcomes` shows it.
+ * Returns a task that runs one piece of work at a time and keeps its outcome, which may be an error. If the user leaves the dialog or the
+ * page before the work ends, `LateOutcomes` shows the outcome instead.
  */
 export function useTask(): Task {
   return useTaskAt(placeOfUser)
@@ -93,7 +93,10 @@ function useTaskAt(placeOf: () => string): Task {
   }
 }
 
-/** Runs `work`, and meanwhile makes the browser ask before the tab is closed or reloaded. Such a tab could not tell the outcome of a transaction. */
+/**
+ * Runs `work`, and meanwhile makes the browser ask before the tab is closed or reloaded, because the user would then never learn the
+ * outcome of the transaction.
+ */
 async function keepingTab<T>(work: () => Promise<T>): Promise<T> {
   const end = new AbortController()
   addEventListener('beforeunload', (event) => event.preventDefault(), { signal: end.signal })

@@ -14,7 +14,7 @@ import { keptContracts } from './kept-contracts.ts'
 const OBJECT = /^0x0{34}(?!00)[0-9a-f]{6}$/
 const FIRST_OBJECT = 0x1_0000
 const NATIVE = /^0x0{36}[1-9a-f][0-9a-f]{3}$/
-/** An address is looked up again after these times, while a page shows it. */
+/** While a page shows an address, it is looked up again after these times: one for an unknown contract, and one for a known one. */
 const UNKNOWN_MS = 4000
 const KNOWN_MS = 60_000
 const CACHED_MAX = 2000

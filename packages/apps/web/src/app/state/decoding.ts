@@ -98,7 +98,10 @@ const logOf = ({ topics, data }: IndexedEvent) => ({
   data: fromHex(data),
 })
 
-/** The parameters of an event with a struct or a list, because the index names neither members nor their types. */
+/**
+ * The ABI's parameters of an event that has a struct or a list among its arguments; `undefined` for other events. They are needed because
+ * the index names neither the members of a struct nor their types.
+ */
 export function parametersOf(
   abi: AnyAbi | undefined,
   event: IndexedEvent,

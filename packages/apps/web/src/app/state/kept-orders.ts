@@ -57,7 +57,10 @@ export class KeptOrders {
       .at(-1)
   }
 
-  /** Makes the order of a draft. A user who enters an unsettled request again gets that request's idempotency key, and so cannot pay twice. */
+  /**
+   * Makes the order of a draft. A user who enters a request again before seeing its outcome gets the earlier idempotency key, and so cannot
+   * pay twice.
+   */
   orderFor(draft: Draft): Order {
     const order = { ...draft, key: newKey() }
     const twin = this.twinOf(order)

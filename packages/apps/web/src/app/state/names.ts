@@ -43,7 +43,10 @@ export function ownersOf({
   return byGroup.get(groupId)!
 }
 
-/** `Bank of China · treasury`. A key without a label has the start of its address in that place. `undefined` for an account of nobody. */
+/**
+ * The name of an account as its organisation and label, such as `Bank of China · treasury`. A key without a label has the start of its
+ * address instead. `undefined` for an account without a known owner.
+ */
 export function accountName(
   chain: Parameters<typeof ownersOf>[0],
   address: string,

@@ -48,7 +48,8 @@ export function useService<TPath extends keyof Reads>(
   )
   const load = async (): Promise<Reads[TPath]> => {
     last.idle = last.height === height && !OFF_CHAIN.has(path) ? last.idle + 1 : 0
-    // The first turn after a block asks too, because the index and the content of documents follow it.
+    // Without a new block, most renewals return the kept value. The first one after a block still asks the service, because the index and
+    // the content of documents arrive later than their block.
     if (last.value !== undefined && last.idle > 0 && last.idle % IDLE_TURNS !== 1) return last.value
     // After a failure, the kept value must not pass for a new answer.
     last.height = undefined

@@ -111,7 +111,7 @@ async function readByService(
       const [transaction, block] = next
       const units = await unitsIn(client.groupId, transaction)
       const filter = { transaction, fromBlock: block, toBlock: block }
-      // The service lists the money of a transaction in the order of the index.
+      // The service lists a transaction's payments of money in the same order as the index, so the two lists are matched by position.
       for await (const { standard, encryptedAmount } of everyItem(client.index.transfers, filter)) {
         if (standard !== 'hidden' && standard !== 'erc20') continue
         const found = units.shift()

@@ -132,8 +132,8 @@ export function useAnswer<T>(
   useEffect(() => question.ask(), [question, ...renewals])
   const isNodeSilent = useIsNodeSilent()
   useEffect(() => {
-    // A failed request is repeated as soon as the node answers again. The service words a silent node as a refusal, whose next try can be a
-    // minute away.
+    // A failed request is repeated as soon as the node answers again. Otherwise it could wait for a minute: the service reports a silent
+    // node as a refusal, and refused requests are repeated after growing pauses.
     if (!isNodeSilent && question.state.error !== undefined) question.ask()
   }, [isNodeSilent])
   const reload = useCallback(() => latest.current.ask(), [])

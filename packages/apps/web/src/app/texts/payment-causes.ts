@@ -5,7 +5,7 @@
 import type { PaymentReason } from '@bcos-ts/service/internal'
 import type { Texts } from '../state/translator.ts'
 
-/** The reasons of the texts that refuse nothing. */
+/** The reasons whose texts only inform the user, and are no refusals. */
 type Notice =
   | 'auditorRequired'
   | 'auditorReplaced'

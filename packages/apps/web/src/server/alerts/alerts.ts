@@ -52,7 +52,7 @@ interface Progress {
   roundTicks: number
   /** Whether the alert should read its sources; each periodic look sets it. Events, and all that goes to a chat robot, are read only then. */
   isDue: boolean
-  /** The changes of states that one look has seen. They count when the next look confirms them. */
+  /** The changes of states that the latest periodic check has seen. A change is reported only if the next check sees it too. */
   changes: ReadonlySet<string>
   deliveryProblem?: string | undefined
   refusalProblem?: string | undefined

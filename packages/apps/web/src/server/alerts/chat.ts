@@ -33,14 +33,18 @@ export function chatBatch(waiting: readonly Message[], language: Language): Deli
   const rest = states.length > 0 ? [] : waiting.slice(shown.length)
   const counts = countsOf(rest, language)
   const parts = shown.map((one) => single(one, language))
-  // Counts that are sent on their own get a whole line, because they need the keyword of the robot.
+  // If the counts of further messages must be sent on their own, they get a whole line with the alert's name, because the robot requires
+  // its keyword.
   if (rest[0] !== undefined)
     parts.push(deliveryOf(rest, [lineOf({ ...rest[0], text: counts.join(' ') })]))
   if (parts[0] !== undefined && parts.length === 1) return parts[0]
   return deliveryOf([...shown, ...rest], [...shown.map(lineOf), ...counts], parts)
 }
 
-/** The request for one message. Other members write parts of its text, so if the robot refuses it, a line without their words follows. */
+/**
+ * The request for one message. Other members write parts of its text, so if the robot refuses it, a neutral line without their words is
+ * sent instead.
+ */
 function single(message: Message, language: Language): Delivery {
   const block = message.kind === 'event' ? blockOf(message) : undefined
   const neutral = lineOf({ ...message, text: refusedText(language, message.time, block) })

@@ -110,7 +110,7 @@ export class Watcher {
         : 'off'
     }
     const isWaiting = Number(await this.#ask('getPendingTxSize', id)) > 0
-    // After a restart of the console, a reported stop goes on.
+    // A group that was reported as stalled before the console restarted still counts as stalled.
     const last = this.#groups.get(id) ?? { height, looks: wasStalled ? STALLED_LOOKS : 0 }
     const looks = isWaiting && last.height === height ? last.looks + 1 : 0
     this.#groups.set(id, { height, looks })

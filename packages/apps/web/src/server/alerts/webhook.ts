@@ -56,12 +56,12 @@ export interface Message {
 /** A message before it belongs to an alert. Without an id, it gets a random one. */
 export type News = Omit<Message, 'id' | 'alert' | 'time'> & { readonly id?: string }
 
-/** One request, with the messages that it settles. */
+/** One HTTP request to a webhook. When the receiver accepts it, all its `messages` count as delivered. */
 export interface Delivery {
   readonly messages: readonly Message[]
   /** A whole message for the format JSON. A chat robot gets only the text. */
   readonly content: Pick<Message, 'id' | 'text'>
-  /** The requests that settle the same messages if this one is refused. */
+  /** The requests that are sent instead, for the same messages, if the receiver refuses this one. */
   readonly instead: readonly Delivery[]
 }
 

@@ -30,7 +30,10 @@ export const CALLBACK_PATH = '/api/oidc/callback'
 
 const SECRET_BYTES = 32
 const LOGIN_SECONDS = 600
-/** How old an authentication may be, in seconds, if it is no later than the person's last one. Two authentications can fall into the same second. */
+/**
+ * The maximum age of an authentication, in seconds, whose time is not later than that of the person's previous one. It may still be new,
+ * because two authentications can fall into the same second.
+ */
 const REDIRECT_SECONDS = 10
 
 /** Why a company login has failed. The login page has a sentence for each reason. */
@@ -147,13 +150,14 @@ export class OidcLogin {
     const user = await people.admit(claims, role)
     await caller.as(user).note('login', {})
     login.admit(exchange, user, { lifeMs: sessionMs, isSecure: this.#isSecure })
-    // The browser withholds the strict cookie of the session from this redirect. The page needs none, and its own requests have it.
+    // The browser does not send the session's `SameSite=Strict` cookie when it follows this redirect. That does no harm: loading the page
+    // needs no login, and the page's own requests have the cookie.
     return redirect(exchange, this.publicUrl)
   }
 
   /**
-   * Whether the provider has reused a session instead of authenticating the person anew. The answer must show that, because the user of a
-   * browser can remove `prompt` and `max_age` from the address.
+   * Whether the provider has reused a session instead of authenticating the person anew. This is checked in the provider's answer, because
+   * the user of a browser can remove `prompt` and `max_age` from the login URL.
    */
   #isOldSession({ sub, iat, auth_time: time }: Claims): boolean {
     const last = this.#authenticated.get(sub)

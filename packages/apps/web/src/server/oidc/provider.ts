@@ -84,7 +84,8 @@ export class Provider {
     this.#configuration ??= discoverAt(issuer)
       .catch((error: unknown) => {
         if (recordOf(error)['code'] !== 'OAUTH_JSON_ATTRIBUTE_COMPARISON_FAILED') throw error
-        // An issuer has the same document with and without a final slash, and that document says which is its name.
+        // The issuer is tried again with its final slash added or removed. Both URLs give the same discovery document, but only one matches
+        // the issuer's name in that document.
         const { href } = issuer
         return discoverAt(new URL(href.endsWith('/') ? href.slice(0, -1) : `${href}/`))
       })

@@ -1,5 +1,5 @@
 /**
- * The drafts that pay an invoice, and the ways on after an invoice has stopped an order.
+ * The drafts that pay an invoice, and the orders that the user can give instead when the service has refused one because of an invoice.
  * @module
  */
 import type {
@@ -89,11 +89,14 @@ function mainWayOf({ kind, terms }: Draft, stop: InvoiceStop): Omit<Way, 'isMain
     : undefined
 }
 
-/** The ways to go on after an invoice has stopped an order. Each is a new order, with a confirmation of its own. */
+/**
+ * The alternatives that the user is offered when the service has refused an order because of an invoice. Each is a new order, with a
+ * confirmation of its own.
+ */
 export function waysOn(order: Draft, { reason, values, invoice: stop }: Refusal): readonly Way[] {
   const { kind, path, body, decision } = order
   if (decision !== undefined) return []
-  // After its end, a payment for an invoice goes to the receiver that the request names.
+  // If the invoice has ended, a payment for it no longer ends it, and goes to the receiver that the request names.
   const ended = { endsInvoice: false, to: memberOf(body, 'to') || order.terms.to }
   const terms = stop?.reason === 'ended' ? { ...order.terms, ...ended } : order.terms
   const insisting = (text: BusinessText, choice: Terms): Way => ({

@@ -124,8 +124,8 @@ export function ApprovalsPanel() {
 }
 
 /**
- * A page of operations in which the newest row of each batch stands for all its rows.
- * Its cursor is the place among those entries, a space, and the cursor of the service.
+ * A page of operations in which each batch has one entry: its newest row. The cursor of such a page, `place`, is the index of its first
+ * entry, a space, and the cursor of the service.
  */
 function useFoldedOperations(size: number, place = '0') {
   const [start, cursor] = place.split(' ')

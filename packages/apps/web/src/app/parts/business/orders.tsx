@@ -29,10 +29,13 @@ import { TermsList } from './terms.tsx'
 import { type BusinessText, operationText, useWords } from './words.ts'
 
 const PAUSE_MS = 2000
-/** After this time, the user may have paid in another way. An order that has never arrived then needs a new confirmation. */
+/**
+ * How long the confirmation of an order stays valid. An older order that has never reached the service needs a new confirmation, because
+ * the user may have paid in another way meanwhile.
+ */
 const FRESH_MS = 600_000
 
-/** The surroundings of a page that writes. It first settles the orders that were left unsettled. */
+/** Wraps a page that sends orders to the service. It first shows the confirmed orders whose outcome the user has not seen yet. */
 export function Orders(props: {
   readonly title: ComponentChildren
   readonly children: ComponentChildren

@@ -21,7 +21,7 @@ const PARTS: ReadonlySet<Way | undefined> = new Set([
   'open',
 ] as const)
 
-/** What is left if the payments that name the invoice only in their reference have paid it. */
+/** The open amount of an invoice, less the payments that name the invoice only in their reference. */
 const restOf = ({ openAmount = '0', mentionedAmount = '0' }: Receivable): string =>
   differenceOf(openAmount, mentionedAmount)
 

@@ -8,7 +8,7 @@ export type { ListText } from './causes.ts'
 
 export const useListText = () => TRANSLATORS[useLanguage()]
 
-/** Why a check has refused a row. After a stop by an invoice, it also has the ways on that a list has. */
+/** Why a check has refused a row. If an invoice is the cause, it also says what the user can change in the list. */
 export function RowCause(refusal: Refusal) {
   const l = useListText()
   const { reason, state, choice } = refusal.invoice ?? {}

@@ -12,7 +12,7 @@ import { Badge } from '../layout.tsx'
 import { OutcomeBadge } from '../status.tsx'
 import { Bytes, InlineValues, LongText, Party } from '../values.tsx'
 
-/** Calls that a level shows at first, and levels that are open at first. A transaction can make thousands. */
+/** How many calls each level of the tree shows at first, and how many levels are open at first. A transaction can make thousands of calls. */
 const SHOWN = 30
 const OPEN_LEVELS = 3
 
