@@ -1,6 +1,6 @@
 /**
- * A full block that the next leader proposes while the votes on its parent are under way. The other sealers keep the
- * proposal until they have committed that parent, so a block takes two messages of time instead of three.
+ * A full block that the next leader proposes while the votes on its parent are under way. The other sealers keep the proposal until they
+ * have committed that parent, so a block takes two network delays instead of three.
  * @module
  */
 import { type HashText, SEALED_BYTES_MAX, type Transaction } from '@bcos-ts/protocol/internal'

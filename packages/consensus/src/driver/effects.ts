@@ -161,7 +161,7 @@ export class Effects {
         ? encodeHashedProposal(proposal)
         : encodeWholeProposal(proposal.block, host.suite)
     const data = encodePrepare({ ...body, block })
-    // Transactions that gossip still collects must leave first, or all sealers would request them.
+    // Transactions that still wait to be gossiped are sent before the proposal. Otherwise all sealers would request them.
     if (isByHashes) host.sync.prioritize(proposal.transactionHashes)
     if (effect.to === undefined) {
       const packet = { packetId: PacketId.prepare, data, isEmptyBlock }

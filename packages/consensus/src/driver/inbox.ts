@@ -60,8 +60,8 @@ export class Inbox {
   }
 
   /**
-   * Whether the view has timed out while earlier messages are still queued. A node that was busy with a large block has
-   * not waited for the others: their votes may be in the queue. Each `true` stands for one message.
+   * Whether to delay a view's timeout, because messages that arrived before it are still queued. A node that was busy with a large block
+   * may have the votes of the others in its queue. Each `true` allows one more message to be processed.
    */
   delaysTimeout(isTimedOut: boolean): boolean {
     const unheard = isTimedOut ? (this.#unheard ?? this.size) : 0

@@ -228,9 +228,10 @@ function readViewChange(context: ReadingContext, envelope: Envelope, from: numbe
   if (stale !== undefined && !wantsAnswer)
     return { reason: stale, ...ownPart('viewChange', body, from, state.head.number - 1) }
   if (!isBoundTo(body, viewChangeBinding(hash, suite))) return dropped('the binding does not match')
-  // Only its hash ties a view change to this group, and this node cannot check the hash of a later block.
+  // A forwarded view change must be for this node's last block. Only the block hash ties a view change to this group, and this node cannot
+  // check the hash of a later block.
   if (index !== from && height !== state.head.number) return dropped('forwarded, and too far ahead')
-  // The binding says that this is a view change, so anybody may bring it.
+  // A binding proves that the message was signed as a view change, so a bound one may be forwarded by any node.
   const isBound = bindingOf(body.timestamp) !== undefined
   const refusal = refusesOrigin(context, body, { from, isRelayed: isBound })
   if (refusal !== undefined) return dropped(refusal)

@@ -40,7 +40,10 @@ export class MissingTransactions {
   readonly #received = new Map<HashText, Transaction>()
   /** The transactions of the last request that are not in the pool yet. */
   #awaited = new Set<HashText>()
-  /** Valid lock proofs that wait for transactions, by sender. So a sealer that withholds them displaces no other proof. */
+  /**
+   * Valid lock proofs that wait for their transactions, one for each sender. A sealer that never sends the transactions thus cannot
+   * displace the proof of another sealer.
+   */
   readonly #locks = new Map<number, HashedLock>()
 
   constructor(init: MissingTransactionsInit) {
@@ -48,7 +51,10 @@ export class MissingTransactions {
     this.#wait = new TransferWait(init.network, init.clock)
   }
 
-  /** Requests the missing transactions of a proposal, except those whose answer may still come, also from the leader of an earlier view. */
+  /**
+   * Requests the missing transactions of a proposal. Leaves out those for which an answer is still expected, even if they were requested
+   * from the leader of an earlier view.
+   */
   request(proposal: Proposal, to: NodeId): void {
     const { network, clock, outgoing } = this.#init
     const lacking = lookInPool(proposal, this).missing
@@ -88,7 +94,8 @@ export class MissingTransactions {
   /** Takes the transactions from a sealer's answer, up to the first invalid one. Throws a typed error for malformed bytes. */
   receive(payload: Uint8Array, from: NodeId): void {
     const { pool, suite } = this.#init
-    // The wait for this sealer ends. Only the answer to a further request can follow, and its arriving bytes would show it.
+    // This sealer has answered, so stop waiting for it. If it has another request to answer, the network shows that by the bytes that are
+    // arriving.
     if (this.#answerDueMs.has(from)) this.#answerDueMs.set(from, 0)
     const wanted = new Map<HashText, Transaction>()
     for (const raw of decodeTransactionsAnswer(payload).transactions) {
@@ -136,7 +143,7 @@ export class MissingTransactions {
     return proposal && { type: 'filled', proposal, nowMs }
   }
 
-  /** Begins a new height. An answer that is arriving stays welcome, because a later block may have its transactions. */
+  /** Begins a new height. Requests whose answer is arriving stay open, because a later block may contain those transactions. */
   clear(): void {
     this.#locks.clear()
     this.#awaited.clear()

@@ -70,7 +70,7 @@ export class Outgoing implements Spreading {
       envelope.forward === undefined
         ? this.#flood(passage, committee)
         : this.#relay(envelope, committee)
-    // The second signature differs between any two messages of a sealer.
+    // The message's second signature identifies it, because no two messages of a sealer have the same one.
     const identity = `${envelope.packetId} ${toHex(body.signature2.subarray(0, 32))}`
     const fresh = targets.filter((to) => this.#remember(`${to} ${identity}`))
     if (fresh.length === 0) return

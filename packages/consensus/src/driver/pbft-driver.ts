@@ -446,9 +446,7 @@ export class PbftDriver implements BuiltInEngine {
     return transition
   }
 
-  /**
-   * Executes effects in order. Each effect may depend on the ones before it, such as a vote on its persisted record.
-   */
+  /** Executes effects in order, because each may depend on the ones before it: a vote is sent only after its record is persisted. */
   async #settle(running: Running, first: Transition): Promise<void> {
     const transitions = [first]
     for (const { state, effects } of transitions) {

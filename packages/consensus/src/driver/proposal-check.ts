@@ -62,8 +62,9 @@ export class ProposalCheck {
   }
 
   /**
-   * Refuses an old block without a lock. A new block names its leader as the author, and has the present time. A C++ leader cannot prove
-   * its lock, and clocks can be wrong. So the rule ends when the proposal of an honest leader has failed at this height.
+   * The reason to refuse a proposal that looks like one of an earlier view and comes without a lock. A new block names its leader as the
+   * author, and has the present time. But a C++ leader cannot prove its lock, and clocks can be wrong. So the check is skipped once the
+   * proposal of an honest leader has failed at this height.
    */
   #refusesAsOld(
     { hash, header }: CompleteProposal,
@@ -115,7 +116,7 @@ function refusesHeader(
   const { timestamp, gasLimit, gasUsed, extraData, logBloom } = header
   const isFirstTime = parent.number === 0 && parent.timestamp === NO_TIME
   if (timestamp <= parent.timestamp && !isFirstTime) return 'its time is not after its parent'
-  // A chain that is already ahead continues in steps of one millisecond.
+  // If the parent's time is already too far ahead, a block may still follow it, exactly one millisecond later.
   const aheadMs = timestamp - BigInt(Math.floor(nowMs))
   if (aheadMs > AHEAD_MAX_MS && timestamp !== parent.timestamp + 1n) {
     return `its time is ${aheadMs / 1000n} s ahead of the group: check the clocks`

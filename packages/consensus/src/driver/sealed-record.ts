@@ -85,8 +85,8 @@ const HEAD_BYTES = 8
 const LONG_LIST = 0xf7
 
 /**
- * Whether an unreadable record is damaged, and not just the torn first record: it has its full length and a later number, or a changed bit
- * in its head.
+ * Whether an unreadable record is damaged, and not just the first record torn by a crash. It is damaged if it has its full length and a
+ * sequence number above 1, or if changing one bit of its head makes it readable.
  */
 function isDamaged(record: Uint8Array, decode: (bytes: Uint8Array) => unknown): boolean {
   const [first = 0] = record

@@ -88,7 +88,7 @@ export class Sealer {
     this.#size = withLimit(this.#size, limit)
   }
 
-  /** Whether a new transaction can change the last answer of {@link trySeal}: the first one, or one that fills the block. */
+  /** Whether a new transaction can change the last answer of {@link trySeal}, by being the first in the pool or by filling the block. */
   isWorthTrying(state: PbftState): boolean {
     return this.#needs.pool.size() >= this.#awaited && isTurnToSeal(state)
   }
@@ -104,7 +104,7 @@ export class Sealer {
     const places = nextBlockSize(this.#size) - (isRotating ? 1 : 0)
     const waiting = places > 0 ? pool.fetch(places, new Set(), SEALED_BYTES_MAX) : []
     if (waiting.length === 0 && places > 0) {
-      // All pending transactions have expired, or their senders rest. An empty block then waits for its usual time.
+      // The pool gave no transaction: all have expired, or their senders are paused. An empty block then waits for its usual time.
       const again = this.#decide(state, 0)
       if (again.type === 'wait') return again
     }
@@ -115,8 +115,8 @@ export class Sealer {
   }
 
   /**
-   * Tries to seal the next block before its parent is committed. Not with rPBFT, whose rotation could change the leader, nor with a
-   * configured wait, which asks for the rhythm of 2.x.
+   * Tries to seal the next block before its parent is committed. This is not done with rPBFT, whose rotation could change the leader. Nor
+   * is it done if the operator has configured the wait between blocks, and so asks for the timing of 2.x.
    */
   #trySealEarly(state: PbftState): Sealing {
     const { executions, pool, rotation, clock } = this.#needs

@@ -63,8 +63,8 @@ const SM2_BYTES = 64
 const KEY_BYTES = 64
 
 /**
- * An SM2 signature of a chain ends with a public key, which a check against a known key does not read. Light clients find
- * the signers of a block by it, so it must be that of the signer. Other signatures stay as they are.
+ * Replaces the public key at the end of an SM2 signature by that of the signer. Verification against a known key ignores those bytes, but
+ * light clients read them to find the signers of a block. Other signatures stay as they are.
  */
 export function withKeyOf(signer: NodeId, signature: Uint8Array): Uint8Array {
   if (signature.length !== SM2_BYTES + KEY_BYTES) return signature

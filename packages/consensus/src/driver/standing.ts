@@ -1,7 +1,7 @@
 import type { NodeId } from '@bcos-ts/protocol'
 import type { ConsensusEngine } from '@bcos-ts/protocol/ports'
 
-/** Where a running engine stands. It is cheap enough to ask for each message. */
+/** The leader, view and promised block of a running engine. Reading them is cheap enough to do for each message. */
 export interface Standing {
   readonly leader: NodeId | undefined
   /** The view of PBFT, or the term of Raft. */

@@ -55,7 +55,7 @@ export class Application {
   async save(format: number): Promise<SavedState> {
     this.#requireFormat(format)
     const own = await this.#call('saving a snapshot', async (snapshots) => {
-      // A function of a program without formats may have an optional parameter with another meaning.
+      // A program that declares no formats gets no argument, because its `save` may have an optional parameter with another meaning.
       const saved: Uint8Array | Promise<Uint8Array> =
         snapshots.formats === undefined ? Object(snapshots).save() : snapshots.save(format)
       return copyOfArgument(await saved, 'the result of save')

@@ -36,7 +36,10 @@ export class AwaitedValues {
     this.#explain = explain
   }
 
-  /** Calls `begin`, unless the options allow no wait. Resolves with the position, or with what `finish` makes of it at once. */
+  /**
+   * Calls `begin`, unless the options allow no wait. Resolves with the value's position, or with the result of `finish`, which runs as soon
+   * as the wait ends.
+   */
   wait(options: OrderOptions, begin: Begin): Promise<number>
   wait<T>(
     options: OrderOptions,

@@ -57,7 +57,10 @@ export class BatchDownload {
   #turn: { readonly source: NodeId; readonly untilBeat: number } | undefined
   /** The highest batch that any member claimed at the last heartbeat. The engine has had time to reach it. */
   #dueBatch = 0
-  /** Whether this member is catching up: the last range has brought a batch, and no member has been level since. */
+  /**
+   * Whether this member is catching up: the last range brought a new batch, and since then no member has reported a log that is not ahead
+   * of this one.
+   */
   #isCatchingUp = false
 
   constructor(init: BatchDownloadInit) {
@@ -80,7 +83,7 @@ export class BatchDownload {
     const due = this.#dueBatch
     this.#dueBatch = Math.max(0, ...links.connected().map((id) => this.#heads.get(id) ?? 0))
     if (this.#asked !== undefined || this.#ranges > 0 || due < log.next) return
-    // The engine may be about to commit a single missing batch, whose values would then come twice.
+    // A single missing batch is not requested while the engine may be about to commit it, because its values would be transferred twice.
     if (this.#dueBatch === log.next && (isEngineBusy() || links.awaitsTransfer())) return
     this.#ask(log.next)
   }
@@ -136,7 +139,7 @@ export class BatchDownload {
     return undefined
   }
 
-  /** Reviews whom this member asks for batches. A member that has failed before is asked only until a better one has the batch. */
+  /** Gives up the pending request for batches if its answer is lost, or if the asked member has failed before and a better one now has the batch. */
   #reviewSource(): void {
     if (this.#asked === undefined) return
     const { source, isLost } = this.#asked

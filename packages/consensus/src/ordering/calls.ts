@@ -43,7 +43,8 @@ export async function call(
       const first = key && kept.find(key, bytes)
       if (first !== undefined) return resultOf(first)
       if (key === undefined) throw new ResultLostError('it came within a snapshot')
-      // The value may also have been refused for lack of room, so only another call can tell.
+      // A snapshot has skipped this call and lacks its key. The call may have been refused for lack of room, so only a retry can tell its
+      // outcome.
       throw new OutcomeUnknownError(
         'timeout',
         undefined,

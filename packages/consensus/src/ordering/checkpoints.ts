@@ -136,8 +136,8 @@ export class Checkpoints {
   }
 
   /**
-   * Counts the signatures in a snapshot's certificate as votes, if they are a quorum. Fewer may be old ones, from before the program was
-   * repaired.
+   * Counts the signatures in a snapshot's certificate as votes, but only if they are a quorum. A smaller set could be outdated: signed
+   * before a fault in the application was repaired.
    */
   onCertificate(certificate: SignedManifest): void {
     const { header, hash } = certificate
@@ -153,7 +153,7 @@ export class Checkpoints {
     return this.#candidates.find(({ manifest }) => manifest.header.number === batch)
   }
 
-  /** Whether a quorum with this member has voted for later snapshots, so that votes for this one were lost. */
+  /** Whether a quorum, counting this member, has voted for later snapshots. The missing votes for this snapshot must then have been lost. */
   #isPassed({ manifest: { header, state } }: Candidate): boolean {
     const ahead = [...this.#early].filter(
       ([id, votes]) => state.members.has(id) && Math.max(...votes.keys()) > header.number,

@@ -17,7 +17,7 @@ const BACKLOG_BYTES_MAX = MEMBER_BYTES_MAX
 /** The memory that a queued batch needs in addition to its values. */
 const BATCH_BYTES = 2048
 
-/** The calls of `order` that wait for the values of a submission, and then those for its votes. */
+/** The waiting callers of a submission: one item for each of its values, and then one for each of its votes. */
 type Callers = readonly { readonly settle: Settle | undefined }[]
 
 interface Step {

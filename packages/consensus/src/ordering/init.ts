@@ -83,8 +83,8 @@ export interface OrdererInit<TMember extends MemberName = number> {
   /** Whether the signature of the digest is valid for this public key. An exception counts as `false`. */
   verify(signature: Uint8Array, digest: Uint8Array, publicKey: Uint8Array): boolean
   /**
-   * Sends bytes for {@link Orderer.receive} of another member. They may be lost, repeated or late. An exception counts as a loss.
-   * After the result `false`, this member holds back what the other one needs to catch up, until a message is taken again.
+   * Sends bytes for {@link Orderer.receive} of another member. They may be lost, repeated or late. An exception counts as a loss. Returning
+   * `false` signals congestion: this member then sends the other one no data for catching up, until `send` accepts a message again.
    */
   send(to: TMember, message: Uint8Array): void
   /**

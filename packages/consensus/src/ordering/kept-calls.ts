@@ -161,7 +161,7 @@ export class KeptCalls {
       if (deadlineMs < Infinity) this.checked.deadlines++
       if (deadlineMs <= nowMs) used.pass(deadlineMs)
       if (findIn(used, key) !== undefined) return NO_RESULT
-      // One clock can refuse the calls of its own member, but cannot make a key expire.
+      // The author's clock alone can refuse that author's call as late. It cannot make the key expire for the other members.
       if (deadlineMs <= clockMs) return LATE
       if (!used.hasRoom(author, key)) return FULL
       return (record) => {

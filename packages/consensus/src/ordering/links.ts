@@ -22,7 +22,7 @@ interface LinkChange {
 interface Link {
   readonly assembler: Assembler
   silentBeats: number
-  /** The last ping that the other member has answered, and the last ping before this member requested fragments. */
+  /** `pong` is the last ping that the other member has answered. `pingBeforeRequest` is the last ping before this member requested fragments. */
   pong: number
   pingBeforeRequest: number
 }
@@ -67,7 +67,7 @@ export class Links {
       payload.length > FRAGMENT_BYTES && type !== OrdererMessage.change
         ? this.#splitter.split({ type, payload }, others)
         : [this.#transport.encode(type, payload)]
-    // A stream takes a message although it returns `false`, so a refusal does not end the fragments.
+    // All fragments are sent even after `send` has returned `false`, because a stream that returns `false` still accepts the message.
     for (const id of others) for (const message of messages) this.postEncoded(id, message)
   }
 
@@ -79,7 +79,10 @@ export class Links {
     else this.#congested.add(id)
   }
 
-  /** Whether the transport takes data for this member that can wait. After a refusal, a ping finds that out. */
+  /**
+   * Whether data that are not urgent may be sent to this member. If the transport has refused the last message, this sends a ping to test
+   * it again.
+   */
   hasRoomFor(id: NodeId): boolean {
     if (this.#congested.has(id)) this.#ping(id)
     return !this.#congested.has(id)

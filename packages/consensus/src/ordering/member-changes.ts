@@ -40,7 +40,7 @@ export class MemberChanges {
   readonly #unordered = new Set<MemberVote>()
   /** The members that shall lose their vote whatever that costs, because the program has voted with `force`. */
   readonly #forced = new Set<NodeId>()
-  /** The change that each voter has confirmed to this member after its removal. */
+  /** After this member's removal: for each voter, the number of the change of the members that it has confirmed having. */
   readonly #farewells = new Map<NodeId, number>()
   #hasOwnVoteUnderWay = false
 
@@ -54,7 +54,7 @@ export class MemberChanges {
     const id = context.keyring.idOf(vote.key)
     const isForced = options.force === true
     const objection = (): string | undefined => (isForced ? undefined : guard.objectionTo(vote))
-    // Without an objection, the vote keeps its place among the other calls of this turn.
+    // Awaits only if there is an objection, so that the vote otherwise keeps its order among the calls of this turn of the event loop.
     if (objection() !== undefined) await guard.awaitConsent(objection)
     this.#forced[isForced && vote.goal !== 'voter' ? 'add' : 'delete'](id)
     this.#unordered.add(vote)
@@ -95,7 +95,10 @@ export class MemberChanges {
     return 'The change is decided, and takes effect when a quorum of the remaining members runs and has caught up. Keep the member running until then'
   }
 
-  /** The vote for the next safe step, else one whose bundle names a new format of snapshots. */
+  /**
+   * This member's next automatic vote: for a safe step, which gives a member its vote or takes it away. If no step is due, a vote whose
+   * bundle announces a new format of snapshots.
+   */
   #nextVote(): Uint8Array | undefined {
     const { context, log, guard, snapshotFormat } = this.#init
     const { state } = log

@@ -107,7 +107,10 @@ export class MemberHistory {
     return this.#context.store.get(`${CHANGE_PREFIX}${change}`)
   }
 
-  /** Reads the stored changes. Unless the store is known to be of this log, its first change may be of another. */
+  /**
+   * Reads the stored changes of the members. Unless `isOfThisLog` is set, an invalid first change is reported as the store of another log,
+   * and not as damage.
+   */
   open(isOfThisLog: boolean): void {
     for (let record; (record = this.record(this.changes + 1));) {
       const [key, bytes] = [`${CHANGE_PREFIX}${this.changes + 1}`, record]

@@ -15,7 +15,10 @@ const OPEN_VOTES_MAX = 32
 /** What a vote can ask a key to be. The first byte of a vote is the position of its goal in this list, or {@link STEP}. */
 export const GOALS: readonly Goal[] = ['none', 'voter', 'learner']
 const STEP = 3
-/** The length of the head of a vote for a step: its first byte, and the number of changes that its author has seen. */
+/**
+ * The length of the head of a vote for a step (a member getting or losing its vote): the first byte, and the number of changes of the
+ * members that the author has seen.
+ */
 export const STEP_HEAD_BYTES = 5
 
 export type Goal = 'none' | 'voter' | 'learner'
@@ -28,7 +31,10 @@ export interface MemberVote {
 
 export interface Voter {
   readonly key: Uint8Array
-  /** The batch that made this member a voter. Its sequence numbers start above that batch, so no bundle of an earlier term fits. */
+  /**
+   * The batch that made this member a voter. Its sequence numbers start above that batch, so its bundles from an earlier time as a voter
+   * are invalid.
+   */
   readonly joinedAt: number
   /** The sequence number, the id and the position of the first value of this voter's last bundle. */
   readonly sequence: number
@@ -36,7 +42,7 @@ export interface Voter {
   readonly lastPosition: number
   /** The open votes of this voter, oldest first. */
   readonly votes: readonly MemberVote[]
-  /** The members for whose step, to get or to lose their vote, this voter has voted. */
+  /** The members whose pending step this voter has approved. A step makes a learner a voter, or takes the vote from a voter. */
   readonly steps: readonly NodeId[]
   /** The newest format of snapshots that the program of this voter can write. */
   readonly snapshotFormat: number

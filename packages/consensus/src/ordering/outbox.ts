@@ -50,7 +50,10 @@ interface Sent {
 /** The repetitions of the oldest transaction. */
 interface Resends {
   readonly of: Sent
-  /** The heartbeats since this transaction became the oldest, and their number when each member last got it. */
+  /**
+   * `beats` counts the heartbeats since this transaction became the oldest. `sentAtBeat` is that count when each member was last sent the
+   * transaction.
+   */
   beats: number
   readonly sentAtBeat: Map<NodeId, number>
 }
@@ -132,8 +135,8 @@ export class Outbox {
   }
 
   /**
-   * Sends a requested transaction again, unless the request answers an offer that has left before the last copy. Throws a typed error for
-   * malformed bytes.
+   * Sends a requested transaction again. Ignores a request whose offer was sent before the requester's last copy, which may still be under
+   * way. Throws a typed error for malformed bytes.
    */
   onRequest(payload: Uint8Array, from: NodeId): void {
     const { hash, beat } = decodeOffer(payload)

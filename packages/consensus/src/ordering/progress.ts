@@ -31,8 +31,9 @@ export class Progress {
   }
 
   /**
-   * Whether the next bundle with metadata may have format 3. A learner that was never heard may not exist, and holds nothing back.
-   * If the format `isUrgent`, a quorum is enough, so that no absent or cheating voter can stop the calls of the others.
+   * Whether the next bundle with metadata may have format 3, which normally all members must know. A learner that was never heard may not
+   * exist, and is not counted. With `isUrgent`, a quorum that knows the format is enough, so that no absent or cheating voter can stop the
+   * calls of the others.
    */
   allowsLastingKeys(isUrgent: boolean): boolean {
     const { protocol, self } = this.#context

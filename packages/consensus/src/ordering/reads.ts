@@ -55,7 +55,7 @@ export class Reads {
     this.#number = init.context.random.bytes(5).reduce((sum, byte) => 256 * sum + byte, 0)
   }
 
-  /** Calls `settle` when the state has every value that was confirmed before. The result withdraws the read. */
+  /** Calls `settle` when the state has every value that was confirmed before this call. Returns a function that cancels the read. */
   add(settle: Settle): () => void {
     const reads = this.#queued.add(settle)
     void this.#askSoon()
@@ -68,7 +68,8 @@ export class Reads {
     this.#rounds = this.#rounds.filter(({ reads }) => reads.size > 0)
     if (this.#rounds.length > 0 || this.#queued.size > 0) this.#ask()
     if (this.#open !== undefined && this.#open.batch <= log.head) this.#open = undefined
-    // A leader that has failed can leave a promise that an idle group never keeps. Any batch ends it.
+    // This member may have promised readers a batch whose leader then failed. An idle group would never commit that batch, so a new one is
+    // caused here: any batch ends the wait.
     if (
       this.#open !== undefined &&
       ++this.#open.beats > SILENT_BEATS_MAX &&

@@ -68,7 +68,8 @@ export class Router {
       return changes.update()
     }
     if (historyCheck.differs(from)) return
-    // With Raft a batch has no proof, and a learner need not be trusted.
+    // A learner is only served, apart from a few types of messages. It need not be trustworthy, and with Raft a batch that it sent would
+    // have no proof.
     if (!catchUp.isVoter(from) && !FROM_LEARNERS.has(message.type))
       return this.#serve(message, from)
     if (message.type >= OrdererMessage.value) {

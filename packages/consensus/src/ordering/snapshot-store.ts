@@ -44,9 +44,9 @@ function partsOf({ header, partHashes }: Certificate): KeyRange {
 }
 
 /**
- * The stored snapshots, and the start of the stored log. One record is the index:
- * `[format, certificate, first batch, [[prefix, start, end], …], checksum]`. It names the newest snapshot only when all parts are
- * durable. It lists the keys that a start does not need before they are written, so that a crash leaves none behind.
+ * The stored snapshots, and the start of the stored log. One record is the index: `[format, certificate, first batch, [[prefix, start,
+ * end], …], checksum]`. The index names the newest snapshot only when all its parts are durable. It also lists the ranges of keys that a
+ * start does not need. Keys are listed there before they are written, so that a crash leaves no stray ones behind.
  */
 export class SnapshotStore {
   readonly #context: Context

@@ -248,7 +248,8 @@ export class Snapshots {
         this.#load(certificate, data)
       })
       if (this.#download?.data === data) this.#download = undefined
-      // The others have kept the log after this snapshot, so a newer one is needed only if they offer it again.
+      // Forget any newer offer. The other members have kept the log after the installed snapshot, so a newer snapshot is needed only if
+      // they offer it again.
       this.#offer = undefined
       onInstalled()
     })

@@ -24,9 +24,9 @@ export interface StoredVotesInit {
 }
 
 /**
- * The votes of the engine, and a second record that shows their loss: `[format, log id, batch, [member, …], …]`
- * with a checksum. It names this member once it has voted, a batch that the log had at that time, and the members that
- * know each log format.
+ * Stores the votes of the engine, and a second record by which their loss is detected: `[format, log id, batch, [member, …], …]` with a
+ * checksum. That record names this member once it has voted, a batch that the log had at that time, and the members that know each log
+ * format.
  */
 export class StoredVotes implements VoteStore {
   /** Whether the engine waits for a write. */

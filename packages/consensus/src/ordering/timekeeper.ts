@@ -27,7 +27,10 @@ export interface TimekeeperInit {
   readonly propose: Propose
 }
 
-/** Supplies the times in the metadata of this member's bundles. While calls with keys arrive, it also reports them without a value. */
+/**
+ * Supplies the times in the metadata of this member's bundles. While calls with idempotency keys arrive, it also sends bundles without a
+ * value, only to report these times.
+ */
 export class Timekeeper {
   readonly #init: TimekeeperInit
   /** The round of the group's time that delivery had reached at the last heartbeat, and the heartbeats since the first one in that round. */

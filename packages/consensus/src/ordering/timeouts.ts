@@ -34,7 +34,7 @@ export function timeOf(init: Pick<OrdererOptions, 'clock' | 'timers' | 'timeouts
 } {
   const { callMs = 30_000, keyMs = 3_600_000, silenceMs = SILENCE_MS } = init.timeouts ?? {}
   const timeOfDay = init.clock ?? systemClock
-  // The engine signs its clock, which therefore must stay a small positive number.
+  // The engine puts its clock into signed messages, so the clock must stay a small positive number.
   const startMs = Math.min(0, timeOfDay.nowMs())
   const sinceStart = { nowMs: () => timeOfDay.nowMs() - startMs }
   const clock = new SteadyClock(sinceStart, { leapMaxMs: KEEP_MS_MAX })

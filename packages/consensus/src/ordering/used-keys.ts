@@ -42,7 +42,7 @@ const endOf = ({ deadlineMs = NEVER }: Key): number => Math.ceil(deadlineMs / PE
 interface Author {
   /** The fingerprints of the keys, by the end of their period. */
   readonly sets: Map<number, FingerprintSet>
-  /** The number of keys that will be forgotten. */
+  /** The number of keys with a deadline, which are forgotten after it. */
   passing: number
 }
 

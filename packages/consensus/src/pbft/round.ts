@@ -249,7 +249,8 @@ function lockRound(draft: Draft, round: Round): void {
   const { execution } = round
   if (made === undefined || execution === undefined) return
   const isLater = state.lock === undefined || made.view > state.lock.view
-  // A lock of a C++ node lacks the result of the execution, so a quorum of its own view completes it.
+  // A lock that was taken over from a C++ node has no sign votes and no execution result. A quorum for the same proposal supplies them,
+  // even if it is not of a later view.
   const completes =
     state.lock?.signs.length === 0 && state.lock.proposal.hash === made.proposal.hash
   const lock = isLater || completes ? made : state.lock

@@ -13,8 +13,8 @@ import { CHANGE_CYCLE_MAX, isLeaderSilent, isTimeUsedUp } from './timing.ts'
 import { votesFromView } from './votes.ts'
 
 /**
- * Asks for the next view after a timeout. Without a quorum it repeats that request. A request for a far view would stay valid after the
- * outage, and a malicious sealer could pair it with its own to choose each view up to that one.
+ * Asks for the next view after a timeout. Without a quorum, further timeouts repeat that request and do not raise it. A request for a far
+ * view would stay valid after the outage, and a malicious sealer could pair it with its own request to choose each view up to that one.
  */
 export function timeOut(draft: Draft): void {
   const { round, view, changeCycle, viewTimeouts } = draft.state

@@ -27,8 +27,9 @@ export class Abstention {
   }
 
   /**
-   * Whether the node may vote again. A confirmed block is in the chain of some sealer, so the chains of all others are enough. Without all
-   * of them, a member of each majority has accepted each confirmed block, so none can be more than one block above their chains.
+   * Whether the node may vote again, because it has every block that its lost votes can have confirmed. If all other sealers have answered,
+   * reaching their heights is enough: a confirmed block is in the chain of some sealer. Otherwise it needs answers from a member of every
+   * majority, and one block more: a majority has accepted each confirmed block, so none is more than one block above the reported heights.
    */
   isOver({ committee, quorum, head }: RaftState): boolean {
     const { sealers, self } = committee

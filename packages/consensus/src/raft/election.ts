@@ -124,7 +124,10 @@ function judge({ state, nowMs }: RaftDraft, request: VoteRequest): number {
   return isUpToDate(state, request) ? VoteFlag.firstVote : VoteFlag.outdated
 }
 
-/** Whether this node stays with its leader, as it does while it hears it. It supports no trial against the candidate that has its vote either. */
+/**
+ * Whether this node refuses a candidate because it leads, or has recently heard its own leader. It also refuses a trial while it has
+ * recently heard the other candidate that has its vote.
+ */
 function isLoyal(state: RaftState, { candidate, isTrial }: VoteRequest, nowMs: number): boolean {
   if (state.role === 'leader') return true
   const chosen = state.leader ?? (isTrial ? state.votedFor : undefined)
@@ -190,8 +193,8 @@ export function onVoteResponse(draft: RaftDraft, from: number, response: VoteRes
 }
 
 /**
- * Shortens a candidate's wait after a refusal, because the votes may be split. That of a supporter does not count: a C++ node refuses the
- * repetition of a granted request.
+ * Shortens a candidate's wait after a refusal, because the votes may be split. A refusal from a node that has already granted its vote is
+ * ignored: a C++ node refuses the repetition of a granted request.
  */
 function onRefusal(draft: RaftDraft, from: number, { term }: VoteResponse): void {
   const { state } = draft

@@ -229,7 +229,7 @@ export class RaftDriver implements BuiltInEngine {
     }
     const incoming = this.#inbox.shift()
     if (incoming !== undefined) return this.#onMessage(state, incoming)
-    // The last heartbeats of a leader must not renew the trust in it after it has stopped.
+    // A stopped leader is handled only after the queued messages, so that its last heartbeats cannot make this node follow it again.
     const leader = state.committee.sealers.indexOf(this.#gone ?? '')
     this.#gone = undefined
     return leader < 0 ? undefined : this.#submit({ type: 'vacancy', leader, ...this.#moment() })
@@ -298,8 +298,8 @@ export class RaftDriver implements BuiltInEngine {
   }
 
   /**
-   * Tells the protocol of a block that a C++ leader has announced, and may have crashed after. C++ followers then wait until another node
-   * has that block.
+   * Tells the protocol of a block that a C++ leader has announced. If that leader has crashed since, C++ followers wait until another node
+   * has the block.
    */
   async #checkAnnounced(): Promise<void> {
     const { entry, leader, head } = this.#state ?? {}
@@ -324,7 +324,7 @@ export class RaftDriver implements BuiltInEngine {
     const isIdle = this.#sequenceAtCheck === this.#sequence
     this.#sequenceAtCheck = this.#sequence
     if (state === undefined || state.entry !== undefined || !isIdle || !this.#known.hasNews) return
-    // The others do not hear of this record. Each such record would otherwise cause the next one.
+    // The sequence number of this record is not announced. The other sealers would store it and announce their own records, without end.
     await this.#keepalive.during(this.#write(state, state), state)
   }
 
@@ -361,7 +361,7 @@ export class RaftDriver implements BuiltInEngine {
 
   async #abstain(abstention: Abstention): Promise<void> {
     if (this.#state === undefined) return
-    // Starting again also postpones the election.
+    // Rebuilding the state as at a start also resets the election timeout.
     const state = this.#startFrom(this.#state)
     if (abstention.isOver(state)) return this.#resumeVoting(state, abstention.term)
     if (this.#clock.nowMs() < this.#checkAtMs) return

@@ -88,7 +88,7 @@ export class RaftSealer {
     })
     if (decision.type === 'wait') return { untilMs: decision.untilMs }
     const transactions = pool.fetch(txCountLimit, new Set(), SEALED_BYTES_MAX)
-    // The pool may give none of its transactions, because their senders may rest.
+    // A pool with transactions may still give none, because their senders may be paused.
     if (transactions.length === 0) return { untilMs: nowMs + SYNC_POLL_MS }
     return this.#seal(transactions, committee, true)
   }
@@ -110,7 +110,7 @@ export class RaftSealer {
         return { untilMs: this.#clock.nowMs() + EMPTY_BLOCK_INTERVAL_MS }
       }
       if (fitting === 0) return { untilMs: this.#clock.nowMs() }
-      // Heartbeats must leave between the two executions.
+      // The shortened block is executed in a later attempt, so that heartbeats can be sent between the two executions.
       this.#shortened = {
         parent: parts.parent.number,
         transactions: transactions.slice(0, fitting),

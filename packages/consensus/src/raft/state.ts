@@ -127,7 +127,7 @@ export type RaftEvent =
   | (Chance & { readonly type: 'handover' })
   /** A sealer has announced a committed block with this number and hash. */
   | (Chance & { readonly type: 'announced'; readonly number: number; readonly hash: HashText })
-  /** This leader has stopped. Without a leader, the event says that the sealers have changed. */
+  /** The sealer `leader` has stopped. If `leader` is `undefined`, the event says that the sealers have changed. */
   | (Chance & { readonly type: 'vacancy'; readonly leader: number | undefined })
   /** This node has sealed a block. */
   | (Chance & {

@@ -49,7 +49,8 @@ export function startRaft(init: RaftInit): RaftState {
     quorum: raftQuorum(committee.sealers.length),
     head,
     term: restored?.term ?? 0,
-    // The last block may have changed the sealers, so that the index now names another node. The vote is not repeated.
+    // The stored vote counts as cast for nobody, so it is not granted again. The last block may have changed the sealers, and the stored
+    // index may now name another node.
     votedFor: restored?.votedFor === undefined ? undefined : NOT_A_SEALER,
     entry: isNext ? kept : undefined,
     role: 'follower',
@@ -139,11 +140,11 @@ function onReceiving(draft: RaftDraft, from: readonly number[]): void {
   const { role, leader } = draft.state
   if (role === 'leader') return hearFollowers(draft, from)
   if (leader === undefined || !from.includes(leader)) return
-  // A C++ leader queues its block again with each heartbeat. It had better be replaced.
+  // Arriving data of a C++ leader are no sign of life. It queues its block again with each heartbeat, so it is better to replace it.
   if (draft.state.beat === undefined) return
   follow(draft, leader)
   update(draft, { leaderAtMs: draft.nowMs })
-  // The leader gets no other answer until its message is complete.
+  // Answer now, because the leader would otherwise hear nothing from this node until its message has arrived completely.
   answer(draft, leader)
 }
 

@@ -13,8 +13,8 @@ export interface RotationDue {
   /** Whether the contract rotates the committee when the next block calls it. The leader adds the call. */
   readonly isDue: boolean
   /**
-   * Whether a proposal without the rotation call is refused. It is not when only the committee size has changed: C++ nodes compare that
-   * with its former value, which is not on the chain.
+   * Whether a proposal without the rotation call is refused. It is `false` if only the committee size has changed: C++ nodes compare the
+   * size with its former value, which is not on the chain.
    */
   readonly isRequired: boolean
 }

@@ -81,8 +81,8 @@ export class PrepareTree implements Spreading {
     if (body.height !== height + 1 || !this.#isFirst(this.#passedOn, `${hash} ${view}`)) return
     const { height: number, timestamp, signature, signature2 } = body
     this.#held.set(hash, { height: number, view, index, hash, timestamp, signature, signature2 })
-    // The tree did not deliver a requested proposal, so the nodes below this one have received an announcement from
-    // others.
+    // A proposal that came on request is not sent down the tree. The tree has failed to deliver it, so the nodes below this one have
+    // received an announcement from others.
     if (packetType !== PbftPacketType.wantedPrepare) {
       const payload = encodeEnvelope(envelope)
       this.#sendToChildren({ committee, root: index, packetType, payload, from })

@@ -49,7 +49,7 @@ export function rotationTransaction(terms: RotationTerms): Transaction {
     to: WORKING_SEALERS,
     value: 0n,
     data: concatBytes(selectorOf(ROTATE, suite), encodeAbi(['string', 'string', 'string'], texts)),
-    // C++ nodes pass the two arguments in the wrong order. Nothing checks them in a block.
+    // Chain id and group id are swapped, because C++ nodes pass them in the wrong order. Nothing checks them in a block.
     chainId: BigInt(groupId),
     groupId: BigInt(chainId),
     extraData: EMPTY_BYTES,

@@ -4,13 +4,19 @@
  */
 import type { BlockBudget } from '@bcos-ts/protocol/internal/ports'
 
-/** The wait for each pending transaction. Few pending transactions show a quiet group, in which waiting would not fill the block. */
+/**
+ * Each pending transaction adds this much to the leader's wait. Few pending transactions show a quiet group, in which waiting would not
+ * fill the block.
+ */
 const TRANSACTION_MS = 25
-/** Shortest average time between partly filled blocks. Each block costs all nodes time, and transactions their validity. */
+/**
+ * Shortest average time between partly filled blocks. Each block costs all nodes time, and brings pending transactions closer to their
+ * block limit.
+ */
 const SUSTAINED_MS = 150
 /** After a quiet period, blocks may be this far ahead of that average: 230 blocks. So 500 blocks take at least 40 seconds. */
 const BURST_MS = 230 * SUSTAINED_MS
-/** Time for the rest of a batch to follow its first transaction. */
+/** How long a leader waits after the first pending transaction, so that others that were sent with it can arrive. */
 const BATCH_MS = 3
 
 /** The facts from which a leader chooses its time. */
