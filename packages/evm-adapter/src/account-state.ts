@@ -263,7 +263,7 @@ class TableAccountState implements AccountState {
     this.#table(address)?.insert(key, row, undefined)
   }
 
-  /** Changes a row in place. Without such a row only the table's flag is set, which affects the state root. */
+  /** Changes a row in place. If the row does not exist, the table is still flagged as written, which affects the state root. */
   #update(address: Address, key: ByteText, value: ByteText): number {
     return this.#table(address)?.updateField(key, VALUE, value, undefined) ?? 0
   }

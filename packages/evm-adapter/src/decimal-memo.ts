@@ -21,7 +21,7 @@ const ZERO_TEXTS: readonly ByteText[] = Array.from<ByteText>({ length: PAIRS }).
 export class DecimalMemo {
   readonly #values: bigint[] = ZEROS.slice()
   readonly #texts: ByteText[] = ZERO_TEXTS.slice()
-  /** The place of the last number in the memo. A write follows a read of the same slot. */
+  /** The index in the memo of the last converted number. It is tried first, because a write usually follows a read of the same slot. */
   #last = 0
   #young = new Map<ByteText, bigint>()
   #old: ReadonlyMap<ByteText, bigint> = new Map()

@@ -58,7 +58,10 @@ export const wordAt = (input: Uint8Array, index: number): bigint =>
 export const leftPadded = (bytes: Uint8Array): Uint8Array =>
   concatBytes(new Uint8Array(WORD_BYTES - bytes.length), bytes)
 
-/** The price of a precompiled contract: its gas, and its work as a multiple of that gas, which assumes native code. */
+/**
+ * The price of a precompiled contract: its gas, and its work as `factor` times that gas. The factor is needed because gas prices assume
+ * native code.
+ */
 export function priced(
   gas: EthereumContract['gas'],
   factor: number,

@@ -37,7 +37,7 @@ function runWithCalls(
   const isDestroyed = run.bytes.length > 0 && !accounts.hasCode(ZERO_ADDRESS)
   const slots = isDestroyed ? undefined : accounts.all.get(ZERO_ADDRESS)?.slots
   const storage = new Map(Array.from(slots ?? [], ([key, value]) => [BigInt(`0x${key}`), value]))
-  // The rules of 2.x refuse a call of empty code, and explain that in the output.
+  // Empty code has no output. The rules of 2.x refuse a call of it, and their explanation in the output is dropped here.
   const output = run.bytes.length === 0 ? EMPTY_BYTES : end.output
   const gasLeft = status === 'outOfGas' ? 0 : end.gasLeft
   return { status, gasLeft, output, storage, logs: end.logs, calls, advice }

@@ -69,7 +69,7 @@ export class Trace {
   readonly #visits = new Map<Segment, number>()
   #instructions = 0
   #loops = false
-  /** Known facts about stack depth and memory size at the start. */
+  /** Known bounds of the stack depth at the start of the trace, and of the memory size. */
   #depthMin = 0
   #depthMax = STACK_MAX
   #memoryMin = 0
@@ -239,7 +239,8 @@ export class Trace {
     const at = this.#expanded(offset)
     const pattern = this.#patterns.of(value)
     const copied = pattern?.type === 'cleared' ? pattern.word : value
-    // Solidity copies strings word by word, and each word would become a bigint.
+    // A word that was loaded from memory is copied from its address. Solidity copies strings word by word, and each word would otherwise
+    // become a bigint.
     const source = value.name === undefined ? this.#memory.sourceOf(copied) : undefined
     if (typeof offset.constant === 'number') {
       if (this.#memory.holds(offset.constant, value)) return

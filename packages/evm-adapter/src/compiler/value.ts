@@ -23,7 +23,7 @@ export interface Value {
   readonly express: () => string
   /** The variable with the value, if there is one. */
   name: string | undefined
-  /** Nesting of operations above variables. */
+  /** How deeply the expression of this value nests operations, counted down to variables. */
   nesting: number
 }
 

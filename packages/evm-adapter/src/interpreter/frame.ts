@@ -182,7 +182,7 @@ export class RunningFrame implements Frame, VmFrame {
     if (offset + size <= memory.size) return true
     const words = wordsOf(offset + size)
     const price = memoryGas(words) - memoryGas(memory.words)
-    // Memory that is refused is no work, so its price is not taken from the gas.
+    // An unaffordable price is not subtracted from the gas, because memory that is never allocated must not count as work.
     if (price > this.gas) return this.#outOfGas()
     this.gas -= price
     memory.grow(words)

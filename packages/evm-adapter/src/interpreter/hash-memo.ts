@@ -14,7 +14,7 @@ const FACTOR = 0x9e3779b1
 /** A template for the array of cached hashes. Copying it is much faster than `Array.from`. */
 const NO_ANSWERS: readonly Word[] = Array.from({ length: ENTRIES }, (): Word => 0)
 
-/** The hash function of contracts with a cache for short messages, one entry per place. */
+/** The hash function of contracts, with a direct-mapped cache for short messages. */
 export class HashMemo {
   readonly #hash: Hash
   readonly #lengths = new Uint8Array(ENTRIES)

@@ -5,7 +5,10 @@ import { add, and, eq, gt, iszero, lt, sub, type Word } from './words.ts'
 
 const STACK_MAX = 1024
 
-/** The cases of {@link execute}. The most frequent instructions have their own, which spares them an indirect call. */
+/**
+ * The numbers of the `case`s in the `switch` of {@link execute}. Each of the most frequent instructions has its own, which spares it an
+ * indirect call.
+ */
 const FORMS = {
   push: 0,
   dup: 1,
@@ -26,7 +29,7 @@ const FORMS = {
 const OTHER_FORM = 15
 type Forms = typeof FORMS
 
-/** The number of the case that executes an opcode. */
+/** The number of the `case` in the `switch` of {@link execute} that handles this opcode. */
 export function formOf({ name, kind }: Opcode): number {
   const byName: Readonly<Record<string, number>> = FORMS
   return byName[kind] ?? byName[name] ?? OTHER_FORM
@@ -55,7 +58,10 @@ export function interpret(frame: Frame, segment: Segment): void {
   }
 }
 
-/** Executes instructions of an entered block. The cases are literal numbers, because only those become a table of jumps. */
+/**
+ * Executes instructions of a basic block that has passed `enterBlock`. The `case` labels are literal numbers, because only those compile to
+ * a jump table.
+ */
 // oxlint-disable-next-line complexity -- one flat case for each frequent instruction
 export function execute(frame: Frame, instructions: readonly Instruction[]): void {
   const { stack } = frame

@@ -65,7 +65,8 @@ class Interpreter implements VirtualMachine {
     this.#isOsaka = isOsaka
     this.#programs = new SizedCache(isStepping ? STEPPED_BYTES_MAX : PROGRAM_BYTES_MAX)
     const opcodes = isOsaka ? osakaOpcodes() : opcodeTable(schedule, rules.evm)
-    // Under the rules of 2.x the ends of basic blocks decide which failure comes first, so stepping does not move them.
+    // Only under Osaka does stepping end a basic block after each instruction. Under the rules of 2.x, the ends of basic blocks decide
+    // which failure comes first, so they must stay.
     this.#rules = {
       opcodes: isOsaka && isStepping ? opcodes.map(lastOfBlock) : opcodes,
       budgetPerByte: CHARACTERS_OF_BYTE,

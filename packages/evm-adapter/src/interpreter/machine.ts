@@ -71,8 +71,8 @@ export interface Program {
 export interface Instruction {
   readonly opcode: Opcode
   /**
-   * The number of the interpreter's case, from `formOf`. It is kept here like `pops`, because opcodes have many shapes, which makes reading
-   * them slow.
+   * The number of the `case` in `execute` that handles this instruction, from `formOf`. It is copied here, like `pops`, because opcode
+   * objects have many shapes, which makes reading their properties slow.
    */
   readonly form: number
   readonly pops: number
@@ -103,7 +103,10 @@ export interface Segment {
   next: number
   /** How often this segment was interpreted. */
   runs: number
-  /** How often this segment was interpreted since a trace last included it. That trace may have taken over all its runs. */
+  /**
+   * How often this segment was interpreted since it was last compiled into a trace. The count restarts then, because the trace may make the
+   * segment cold.
+   */
   heat: number
   /** Compiled code that replaces the instructions up to the end of its trace. */
   compiled: ((frame: Frame) => void) | undefined

@@ -73,8 +73,8 @@ export class Memory {
   }
 
   /**
-   * A copy of a range, as the call data of an inner call and for its duration. It may share its buffer, which spares the garbage collector
-   * one for each call.
+   * Copies a range as the call data of an inner call, valid during that call. The copy may lie in a shared buffer, so that the garbage
+   * collector does not get a new buffer for each call.
    */
   callData(at: number, length: number): Uint8Array {
     if (length === 0) return EMPTY_BYTES

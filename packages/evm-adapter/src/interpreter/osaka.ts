@@ -125,7 +125,7 @@ function payForBeneficiary(frame: Frame): boolean {
 
 export const lastOfBlock = (opcode: Opcode): Opcode => ({ ...opcode, endsBlock: true })
 
-/** An instruction of 2.x after a further charge. */
+/** Wraps an instruction of 2.x, so that `pay` charges additional gas before it runs. */
 function after(
   pay: (frame: Frame) => boolean,
   opcode: CallOpcode | EndOpcode,

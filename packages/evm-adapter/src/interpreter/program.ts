@@ -16,8 +16,8 @@ const PC = 0x58
 /** The most instructions in a segment. Longer ones are split, because the compiler handles only complete segments. */
 const SEGMENT_INSTRUCTIONS_MAX = 256
 /**
- * The gas range of a basic block where its ends are not visible: it runs on over a JUMPDEST until it has `least` gas, and ends at `most`.
- * Preparing it then takes no longer than its gas allows.
+ * The gas range of a basic block, under rules where its ends do not affect the result. A block continues over a JUMPDEST until it costs
+ * `least` gas, and ends when it costs `most`. Preparing it then takes no longer than its gas allows.
  */
 const BLOCK_GAS = { least: 30, most: 1000 } as const
 const BLOCK_ENDS: ReadonlySet<string> = new Set([

@@ -7,7 +7,7 @@ import { JUMPDEST, pushSize } from './program.ts'
  */
 import { fromWord } from './words.ts'
 
-/** geth's names of the instructions for which that name is not ours in capitals. */
+/** The names that geth gives to some instructions, by opcode. Every other instruction has this package's name in capitals. */
 const NAMES: Readonly<Record<number, string>> = {
   0x20: 'KECCAK256',
   0x43: 'NUMBER',

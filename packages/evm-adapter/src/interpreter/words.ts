@@ -22,8 +22,8 @@ const LIMB = 2 ** 32
 const INT31 = 0x7fff_ffff
 
 /**
- * The small bigints. With the tables and the view below, they are several times faster than the functions `BigInt`, `Number` and
- * `BigInt.asUintN`, which leave JavaScript.
+ * The bigints from 0 to 256. This table, the two after it and `CONVERTER` are several times faster than the functions `BigInt`, `Number`
+ * and `BigInt.asUintN`, which call into the engine's native code.
  */
 const SMALL = Array.from({ length: 257 }, (_, value) => BigInt(value))
 const LOW_MASKS = SMALL.map((bits) => (1n << bits) - 1n)

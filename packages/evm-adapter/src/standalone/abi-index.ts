@@ -96,7 +96,10 @@ export class AbiIndex {
       .map(([topic]) => topic)
   }
 
-  /** The log as each layout of its event reads it. Any contract can emit a known topic with other data, which has no reading. */
+  /**
+   * Decodes a log once for each declaration of its event that fits. The result can be empty, because any contract can emit a known topic
+   * with other data.
+   */
   readings(log: EvmLog): EventReading[] {
     const [topic] = log.topics
     return readLog((topic && this.#events.get(toHex(topic))) ?? [], log).map(({ item, args }) => {
@@ -105,7 +108,7 @@ export class AbiIndex {
     })
   }
 
-  /** The reading of a log, if it has only one. Of several readings, any could have swapped values. */
+  /** The decoded log, if exactly one declaration of its event fits. If several fit, any of them could assign values to the wrong parameters. */
   event(log: EvmLog): EventReading | undefined {
     const [only, other] = this.readings(log)
     return other === undefined ? only : undefined

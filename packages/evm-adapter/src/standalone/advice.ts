@@ -160,7 +160,7 @@ export class FrameWatcher implements CallTracer {
     if (this.#isNative(address)) return undefined
     const code = this.#codeAt(address)
     const shown = `0x${address.replace(/^0+/, '')}`
-    // A node shows this code for its native contracts, so a fork has it.
+    // A node reports `NATIVE_CODE` as the code of its native contracts, so a fork finds that code at their addresses.
     if (NATIVE.test(address) && equalBytes(code, NATIVE_CODE))
       return `${shown} was called, a native contract of the chain that this EVM lacks. ${NATIVE_REMEDY}`
     if (code.length > 0) return undefined

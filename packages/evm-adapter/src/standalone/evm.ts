@@ -75,7 +75,7 @@ export interface EvmSnapshot {
   readonly [Symbol.toStringTag]: 'EvmSnapshot'
 }
 
-/** The ABI of the contracts that can have a name. */
+/** The ABI of those native contracts whose name matches `TName`. */
 type AbiOfNative<TNative extends StandaloneContract, TName> = TNative extends unknown
   ? [TName & TNative['name']] extends [never]
     ? never
@@ -183,7 +183,7 @@ export class Evm<TNative extends StandaloneContract = StandaloneContract> {
     return new EvmContract(to, index, this.#runner)
   }
 
-  /** One of the option `contracts`, by the name in its definition. It has the functions and events of all its versions. */
+  /** The contract with this name among those of the option `contracts`. It has the functions and events of all its versions. */
   native<TName extends string>(
     name: NativeName<TNative, TName>,
   ): NativeContract<readonly AbiOfNative<TNative, TName>[number][]>

@@ -51,7 +51,10 @@ export class Misses {
   }
 }
 
-/** Asks a source for values in portions, up to the first portion with a failure. That is no error: a call that needs the value asks again. */
+/**
+ * Asks a source for values, `atOnce` at a time, and stops after the first portion in which a request fails. The failure is not reported: a
+ * call that needs the value asks again.
+ */
 export async function askAhead(questions: Iterable<Question>, atOnce: number): Promise<void> {
   const all = [...questions]
   for (let at = 0; at < all.length; at += atOnce) {

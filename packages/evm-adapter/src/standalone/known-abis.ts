@@ -120,7 +120,7 @@ export class KnownAbis {
   #declaredAt(address: Address): Declared {
     const declared = this.#byAddress.get(address)
     if (declared?.source === undefined) return declared ?? NOTHING
-    // A destroyed contract may have emitted events in its last call.
+    // An address that has lost its code keeps its ABIs, because a destroyed contract may have emitted events in its last call.
     return (this.#sourceAt(address) ?? declared.source) === declared.source ? declared : NOTHING
   }
 

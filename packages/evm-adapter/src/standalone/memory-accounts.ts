@@ -13,7 +13,7 @@ export interface Account {
   code: VmCode
   /** The storage of the account. The keys are hexadecimal text, because JavaScript engines hash a bigint by its lowest 64 bits only. */
   readonly slots: Map<string, bigint>
-  /** A token whose holder alone may change the account in place. Snapshots share all other accounts. */
+  /** Identifies who may change this account object in place. Anyone else must copy it first, because snapshots share it. */
   readonly owner?: object
 }
 
@@ -141,7 +141,7 @@ export class MemoryAccounts implements EthereumAccountState {
     return this.#read(address).code
   }
 
-  /** The code, without a question to the source of the base. Code that has run is always at hand. */
+  /** The code of an account, without asking the state source. Code that has run is always in memory. */
   codeAtHand(address: Address): VmCode {
     return (this.#accounts.get(address) ?? this.#base?.accountAtHand(address) ?? NO_ACCOUNT).code
   }

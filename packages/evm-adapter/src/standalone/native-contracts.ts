@@ -43,7 +43,7 @@ export function assertContracts(contracts: readonly StandaloneContract[]): void 
   }
 }
 
-/** The contracts as the executor calls them. The earliest version at an address also runs before its height. */
+/** The contracts as the executor calls them. The earliest version at an address also runs in blocks before the one from which it applies. */
 export function openContracts(
   contracts: readonly StandaloneContract[],
   host: StandaloneHost,

@@ -55,7 +55,10 @@ export class NodeSource implements PredictingSource {
     return this.#read('eth_getStorageAt', address, quantity(slot))
   }
 
-  /** Runs the call on the node, to learn what it reads. A trace comes first, because geth wants the sender of an access list to afford its gas. */
+  /**
+   * Runs the call on the node, to learn what it reads. It tries a trace before an access list, because geth creates an access list only if
+   * the sender can pay for the gas.
+   */
   async predictAccesses(
     call: PredictedCall,
     written: Accounts,

@@ -57,8 +57,8 @@ export interface PredictingSource extends StateSource {
 export type Rounds = Map<string, number>
 
 /**
- * Whether to ask for a prediction after so many rounds of misses. A length and its items take two rounds. After that a prediction is worth
- * its cost, at ever longer intervals.
+ * Whether to ask the source to predict a call's reads after this many rounds of missed values: after 2, 4, 8 and so on. Reading a length
+ * and then its items takes two rounds, so a prediction is not worth its cost earlier.
  */
 const isPredictedAfter = (rounds: number): boolean => rounds >= 2 && (rounds & (rounds - 1)) === 0
 
@@ -93,7 +93,10 @@ export class FetchedState {
     for (const address of local) this.#accounts.set(address, undefined)
   }
 
-  /** Runs a function of `evm.fetching`, which must not throw. With `pending`, it has missed values, and must run again after them. */
+  /**
+   * Runs a function of `evm.fetching`, which must not throw. If the result has `pending`, the function has missed values, and must run
+   * again when that promise has resolved.
+   */
   attempt<T>(
     rounds: Rounds,
     run: () => T,
@@ -134,7 +137,7 @@ export class FetchedState {
   }
 
   async #askPredicted(call: PredictedCall, written: Accounts): Promise<void> {
-    // Without a prediction, the call only needs more rounds.
+    // A failed prediction is ignored, because the call then only needs more rounds of fetching.
     const accesses = await this.#source.predictAccesses?.(call, written).catch(() => [])
     await askAhead(
       (accesses ?? []).map(({ address, slot }) =>
