@@ -84,7 +84,7 @@ export function* archivePieces({
     const value = new Uint8Array(gzipSync(concatBytes(...blocks)))
     const content = cipher?.seal({ name: PIECE_NAME, value }) ?? value
     index.push({ first: number, at, length: content.length, sizes: blocks.map(sizeOf) })
-    // A cipher can use its memory again before the reader has taken the piece.
+    // The piece is copied, because a cipher may reuse its memory before the reader has taken the piece.
     yield counted(content.slice())
     number += blocks.length
   }

@@ -45,7 +45,7 @@ export interface BackupHeader {
   readonly hash: string
   /** The block after which the rows of an incremental backup were written; -1 for a full backup. */
   readonly since: number
-  /** The own parts, such as a virtual machine, without which a node cannot continue this chain. */
+  /** The custom parts, such as a virtual machine, without which a node cannot continue this chain. */
   readonly parts?: readonly string[]
   /** The versions of custom native contracts that the node had. */
   readonly contracts?: readonly unknown[]

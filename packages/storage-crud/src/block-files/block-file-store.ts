@@ -34,8 +34,8 @@ export interface BlockFileStore extends ByteStore {
   /** The block with a key, if it is stored in pieces. */
   openBlock?(key: Uint8Array): BlockBytes | undefined
   /**
-   * Copies the remaining blocks of files that contain replaced ones. `stop` removes these files, because views can read
-   * them until then. Not during a write.
+   * Moves the blocks that are still in use out of files that contain replaced blocks. The emptied files are removed only by `stop`, because
+   * views can read them until then. Do not call it during a write.
    */
   compact(): Promise<void>
   /** Removes the files whose blocks have all been replaced. An older view then gets the replacements. */
@@ -49,8 +49,8 @@ const FILE_BYTES_DEFAULT = 67_108_864
 const PIECES_KEPT = 32
 
 /**
- * A layer between the tables and a store with checksums or encryption. It moves the large blocks at the start of a batch to
- * files. Later blocks stay in `inner`, because waiting for them would need a copy of all entries before them.
+ * A layer between the tables and a store with checksums or encryption. It moves the large blocks at the start of a batch to files. Blocks
+ * later in the batch stay in `inner`, because all entries before them would have to be copied while their file is written.
  */
 export function blockFileStore(inner: ByteStore, init: BlockFileStoreInit): BlockFileStore {
   return new FiledBlocks(inner, init)

@@ -95,11 +95,11 @@ export function openPiece(
   { pieceBytes }: Layout,
   cipher?: StoreCipher,
 ): Uint8Array {
-  // With one byte to spare, the library sees the end without a second buffer.
+  // The output buffer is one byte larger than a piece, so that zstd finds the end of the data without allocating a second buffer.
   const content = zstdDecompressSync(cipher?.open(stored).value ?? stored, {
     chunkSize: pieceBytes + 1,
   })
-  // Unlike a `Buffer`, a plain array copies in `slice`, as the decoders expect.
+  // Returns a plain `Uint8Array`, because the decoders expect `slice` to copy, which that of a `Buffer` does not.
   return new Uint8Array(content.buffer, content.byteOffset, content.length)
 }
 

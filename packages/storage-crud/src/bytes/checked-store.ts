@@ -5,8 +5,8 @@ import { type Scratch, SpareScratch } from './scratch.ts'
 import { asKey, asWrite } from './store-arguments.ts'
 
 /**
- * First byte of a value with a checksum. Values of format 1 have none and start with 0 or 1. These differ in three
- * bits, so that a damaged byte does not turn one into the other.
+ * First byte of a value with a checksum. Values of format 1 have no checksum and start with 0 or 1. The mark differs from both in at least
+ * three bits, so that a damaged byte does not turn one kind of value into the other.
  */
 const MARK = 0xc5
 const CHECK_BYTES = 4

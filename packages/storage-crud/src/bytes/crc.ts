@@ -64,7 +64,7 @@ function unmasked(masked: number): number {
   return ((rotated >>> 17) | (rotated << 15)) >>> 0
 }
 
-/** Whether the bytes up to any position have this masked checksum. */
+/** Whether some prefix of the bytes has this masked checksum. */
 export function hasPrefixWithCrc32c(bytes: Uint8Array, masked: number): boolean {
   const wanted = unmasked(masked)
   for (let at = 0, crc = 0; at < bytes.length; at++) {

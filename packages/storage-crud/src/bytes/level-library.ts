@@ -8,7 +8,8 @@ let library: Promise<typeof Library> | undefined
 /** Loads `classic-level`. Throws `STORAGE_OPEN_FAILED`, which names `path`. */
 export async function loadLevelLibrary(path: string): Promise<typeof Library> {
   library ??= import('classic-level').catch((error: unknown) => {
-    // The copy in a bundle lacks its native code, but the package may lie beside the bundle. In CommonJS, `import.meta` is empty.
+    // Falls back to an installed package beside the bundle, because the copy inside a bundle lacks its native code. In CommonJS,
+    // `import.meta` is empty.
     try {
       const installed: typeof Library = createRequire(import.meta.url ?? __filename)(
         'classic-level',

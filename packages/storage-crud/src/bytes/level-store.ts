@@ -163,7 +163,7 @@ class LevelFolder implements LevelByteStore {
     }
     const { damage, cuts, unread } = examineLevelFolder(path)
     if (damage === undefined && cuts.length === 0) return unread
-    // The files of a running process look damaged during a write.
+    // A database in use is reported as such, not as damaged: its files can look damaged while its process writes.
     if (await isInUse(path)) throw new StorageOpenError(path, IN_USE)
     if (damage !== undefined) throw damage
     cutLogs(cuts, logger)

@@ -50,7 +50,7 @@ const OPTIONS = {
 
 /** The first byte of every key, because the binding refuses empty keys. */
 const OF_ENTRY = 1
-/** The key after all entries. A range that ends before it was cut short by damage. */
+/** A key that is stored after all entries. If a range ends before reaching this key, damage has cut it short. */
 const END = new Uint8Array([OF_ENTRY + 1])
 /** Maximum length of the key at the start of a range, for which the binding has 4 KiB. */
 const START_BYTES_MAX = 4000

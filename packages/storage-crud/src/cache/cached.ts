@@ -34,7 +34,7 @@ const FIELD_OVERHEAD_BYTES = 32
 const BYTES_DEFAULT = 64 * 1024 * 1024
 /** Number of the largest cached values that fit into the cache. */
 const ENTRIES_MIN = 256
-/** The largest share of short rows in the memory. Other rows get what they do not use. */
+/** The largest share of the cache's memory for short rows. Other rows get the memory that short rows do not use. */
 const CELLS_SHARE = 3 / 4
 /**
  * The memory for keys with many rows, as a share of the cache's size and in addition to it. Decoding such a list again costs far more than
@@ -244,7 +244,7 @@ class CachedStorage implements CachedTableStorage {
   async #commit(batch: WriteBatch): Promise<void> {
     const isRepeated = batch.blockNumber === this.#inner.committedBlock()
     const committing = this.#inner.commit(batch)
-    // A second batch of the latest block would look committed to a reader, until the driver has refused it.
+    // A batch that repeats the latest block is not set as pending. Readers would take it for committed until the driver has refused it.
     if (!isRepeated) this.#pending = batch
     try {
       await committing
@@ -266,7 +266,7 @@ class CachedStorage implements CachedTableStorage {
 
   #renewBlock(block: BlockWrite, blockNumber: number): void {
     const { hashToBlock, txHashToBlock } = SystemTableName
-    // Clients that wait for a receipt should not cause another round trip.
+    // The new transactions are cached too, so that a client that waits for a receipt causes no round trip to the storage.
     if (this.#keepsWrites && (this.#young.get(txHashToBlock)?.size ?? 0) > 0) {
       const { writes } = packedBatch({ blockNumber }, { rows: [], block })
       for (const write of writes) this.#renew(write, blockNumber)
@@ -300,7 +300,7 @@ class CachedStorage implements CachedTableStorage {
     }
     const known = this.#forgetEntry(table, key)?.rows ?? this.#ownCells().select(table, key)
     this.#forget(table, key)
-    // The complete rows of a delta must not be read after its commit.
+    // The new rows are computed from the cached ones, because `write.rows` of a delta must not be read after its commit.
     const rows = known && withDelta(known, delta, blockNumber)
     if (rows !== undefined) this.#add(table, key, rows)
   }

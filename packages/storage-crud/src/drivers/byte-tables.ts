@@ -177,7 +177,7 @@ export class ByteTables implements TableStorage {
       writeBlockRow(out, block, blockNumber)
       yield { key: places.at(SystemTableName.hashToBlock, block.hash), value: out.written() }
     }
-    // A store may keep an entry while it waits, and others read meanwhile.
+    // The packed key gets its own buffer, because a store may hold an entry while it waits, and reads use the shared buffer meanwhile.
     const own = emptyPlace()
     for (const write of blocksFirst(writes)) {
       const packed = packedPlace(write.table, write.key, own)

@@ -165,8 +165,8 @@ class LevelTables extends ByteTables implements LevelStorage {
   }
 
   /**
-   * Whether a database without encryption has no entries. An encrypted one counts as empty, because it has refused the keys of another
-   * program before.
+   * Whether a database without encryption has no entries. An encrypted one always counts as empty here, because it would already have been
+   * refused if it had the keys of another program.
    */
   async #isEmpty(): Promise<boolean> {
     for await (const _ of this.#plain?.range() ?? []) return false
@@ -244,7 +244,7 @@ class LevelTables extends ByteTables implements LevelStorage {
   }
 
   #upgrade(): void {
-    // This throws while the storage is not open, when the folder may belong to another process.
+    // Called only to throw while the storage is not open, because the folder may then belong to another process.
     this.committedBlock()
     try {
       this.#head.upgrade()

@@ -11,7 +11,7 @@ export function createMemoryStorage(): TableStorage {
 
 class MemoryStorage implements TableStorage {
   readonly #tables = new Map<string, Map<ByteText, readonly StoredRow[]>>()
-  /** The keys of each table that was listed, and those that it has got since. A list is replaced, never changed. */
+  /** For each table that was listed: its sorted keys, and the keys that were added since. A sorted list is replaced, never changed. */
   readonly #orders = new Map<string, { sorted: readonly ByteText[]; added: ByteText[] }>()
   #committed: number | undefined
   #isOpen = false

@@ -4,7 +4,8 @@ import { assertWrites } from '../tables/byte-text.ts'
 
 /** A batch whose rows a storage can keep in memory, even if its caller uses their lists and maps again. */
 export function ownBatch(batch: WriteBatch): WriteBatch {
-  // Only a packed batch gives the same form twice. It comes from finished tables, which never change their rows.
+  // A packed batch needs no copy: it comes from finished tables, which never change their rows. It is the only kind for which `packedOf`
+  // returns the same object twice.
   const form = packedOf(batch)
   if (form === packedOf(batch)) return batch
   assertWrites(form.rows)

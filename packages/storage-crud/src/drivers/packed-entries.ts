@@ -1,5 +1,5 @@
 /**
- * The entries of a block's cells and of the places of its transactions. The thread that writes them makes them.
+ * Turns a block's cells, and the places of its transactions, into database entries. This runs on the thread that writes the entries.
  * @module
  */
 import { EMPTY_BYTES } from '@bcos-ts/common/internal'

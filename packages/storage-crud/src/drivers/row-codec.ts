@@ -171,7 +171,7 @@ export function decodeRows(
   let rows = into
   for (let left = cursor.varint(); left > 0; left--) {
     const row = cursor.row(raisedTo)
-    // A list that grows reserves room for 17 rows, and most keys have one.
+    // The list starts as a literal with the first row. Pushing onto an empty array would reserve room for 17 rows, and most keys have one.
     if (rows === undefined) rows = [row]
     else rows.push(row)
   }
@@ -211,7 +211,7 @@ class RowCursor extends ByteCursor {
     const known = recentNames[field]
     if (known === undefined || length > NAME_BYTES_MAX) return this.#all.slice(start, this.at)
     if (known.length === length && this.#all.startsWith(known, start)) return known
-    // A slice would keep the whole value in memory.
+    // The name is a new string, because a slice would keep the whole value in memory.
     return (recentNames[field] = bytesToText(this.bytes.subarray(start, this.at)))
   }
 }

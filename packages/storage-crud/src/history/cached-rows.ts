@@ -1,6 +1,6 @@
 /**
- * Rows by table and key, in two generations like those of `LruMap`. One text for both would have to be built and hashed for
- * each read, which costs a view of many slots a tenth of its time.
+ * Rows by table and key, in two generations like those of `LruMap`. The maps are nested, because a single key of table and key would have
+ * to be built and hashed for each read. That would cost a view function that reads many slots a tenth of its time.
  * @module
  */
 import type { StoredRow } from '@bcos-ts/protocol/ports'

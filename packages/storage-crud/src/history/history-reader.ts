@@ -86,8 +86,9 @@ export class HistoryReader {
 
 /**
  * The rows of a key after `block`. Rows name the block that wrote them last, so a key that has not changed since `block` needs no record,
- * and each record leads to the change before it. That is slow for a key that changes often, whose first change after `block` is then near.
- * So the search goes both ways in turns, and needs no index over the blocks.
+ * and each record leads to the change before it. Following those records backwards is slow for a key that changes often, but such a key has
+ * a change soon after `block`. So the search alternates between a step backwards from the latest block and a step forwards from `block`,
+ * and needs no index over the blocks.
  */
 function rowsAfter(
   block: number,
@@ -105,7 +106,7 @@ function rowsAfter(
     const undo = recordOf(last).undoOf(table, key)
     if (undo !== undefined) rows = undone(rows, undo)
   }
-  // A difference does not restore the block numbers of unchanged rows.
+  // Block numbers are capped at `block`, because a record that stores only a difference does not restore those of unchanged rows.
   return rows.map(({ id, blockNumber, isRemoved, fields }) => {
     return { id, blockNumber: Math.min(blockNumber, block), isRemoved, fields }
   })

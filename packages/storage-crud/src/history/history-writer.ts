@@ -183,7 +183,7 @@ class HistoryWriter {
     // Only the next block gets a record, because the storage refuses any other block.
     const isNext = blockNumber - 1 === this.#inner.committedBlock()
     const end = isNext && this.#init.blocks > 0 ? this.#write(batch) : undefined
-    // A complete history is synced, because a loss of power would cost it more than its last blocks.
+    // A history of all blocks is synced, because a power failure would leave a gap, and so cost it more than its last blocks.
     if (end !== undefined && this.#init.blocks === Infinity) await this.#sync()
     await this.#inner.commit(batch)
     if (end !== undefined) this.#end = end
@@ -206,7 +206,7 @@ class HistoryWriter {
     truncateSync(pathOf(this.#init, fileOf(head)), span.end)
     let lowest = fileOf(head)
     while (names.has(lowest - 1) && lowest > fileOf(head - blocks + 1)) lowest -= 1
-    // A file before a gap does not reach the end of its range.
+    // A file that lacks the last block of its range is followed by a gap in the history.
     const isWhole = (file: number): boolean => files.spansOf(file).has((file + 1) * FILE_BLOCKS - 1)
     while (lowest < fileOf(head) && !isWhole(lowest)) lowest += 1
     this.#first = Math.min(...files.spansOf(lowest).keys())

@@ -64,7 +64,8 @@ export function isTornAtMost(bytes: Uint8Array, { validBytes, isDamaged }: LogSc
   const block = bytes.subarray(validBytes - at, validBytes - at + BLOCK_BYTES)
   if (at + HEADER_BYTES > block.length) return true
   const [check, typeAt, end] = [uint32At(block, at), at + HEADER_BYTES - 1, declaredEnd(block, at)]
-  // A changed length looks like a cut, and a changed bit looks like a torn write if the record has zeros of its own.
+  // Rules out two kinds of damage that resemble a torn write: a changed length, which looks like a record cut short, and one changed bit in
+  // a record that contains zeros anyway.
   if (hasPrefixWithCrc32c(block.subarray(typeAt), check)) return false
   if (end <= block.length && isWithinOneBitOfCrc32c(block.subarray(typeAt, end), check))
     return false

@@ -44,7 +44,7 @@ function openFolder(path: string): FolderReader | undefined {
   const version = readCurrentVersion(path, names)
   if (version === undefined) return undefined
   const logs = liveLogs(names, version).map(({ name }) => join(path, name))
-  // A database always has a log, although the name `.log` suggests that the file can be deleted.
+  // A database always has a log. Somebody may have deleted it, because the name `.log` suggests that this is harmless.
   if (logs.length === 0) throw new DamagedDatabaseError(path, 'its newest .log file is missing')
   return new Folder(path, tableFiles(path, names, version), logs)
 }

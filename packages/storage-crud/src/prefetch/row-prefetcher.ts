@@ -129,9 +129,9 @@ export class RowPrefetcher implements TableStorage {
   }
 
   /**
-   * Tables of a block on the cache. In a pass, missing values of applications and contracts read as absent, so that one
-   * pass finds the rows of all transactions. Its result is then discarded. Code and system tables are never replaced,
-   * because parts of the executor remember what follows from them.
+   * The reads of a block's tables from the cache. During a pass, uncached values of applications and contracts read as absent, so that one
+   * pass finds the rows of all transactions. The result of such a pass is discarded. Code and system tables never read as absent, because
+   * parts of the executor remember what follows from them.
    */
   tablesOn(cache: TableStorage): Pick<TableStorage, 'select' | 'takesDeltas'> {
     const tables: Pick<TableStorage, 'select' | 'takesDeltas'> = {
@@ -180,7 +180,7 @@ export class RowPrefetcher implements TableStorage {
     return (transactions) => {
       const lookups = new Map<Address, () => void>()
       for (const one of transactions) {
-        // The standing of a call to that contract needs signatures, which are slow to check.
+        // Calls of GroupMembers are skipped, because `standingOf` would have to check signatures for them, which is slow.
         const sender =
           one.isSenderKnown && one.to !== GROUP_MEMBERS_ADDRESS ? one.sender(suite) : undefined
         if (sender === undefined || lookups.has(sender)) continue

@@ -37,7 +37,7 @@ export interface RowsPage {
   readonly next: unknown
 }
 
-/** Functions for snapshots, which have numbers. */
+/** The functions for snapshots. Each open snapshot is identified by the `id` from `openView`. */
 export interface ViewCalls {
   openView(): Promise<{ readonly id: number; readonly block: number }>
   readView(id: number, places: readonly TableKey[]): Promise<RowsPacket>
@@ -52,7 +52,7 @@ export interface DatabaseThread extends ViewCalls {
   open(): Promise<DatabaseHead>
   read(places: readonly TableKey[]): Promise<RowsPacket>
   commit(batch: BatchPacket): Promise<DatabaseHead>
-  /** Lets reads show the committed block, once the thread of the node has seen it. */
+  /** Makes reads show the block of the last commit. The thread of the node calls it once it has seen that commit succeed. */
   settle(): Promise<void>
   scan(after: unknown): Promise<RowsPage>
   rewrite(rows: RowsPacket): Promise<DatabaseHead>

@@ -66,7 +66,8 @@ function serveWriter(
       await database.beat()
       behindMs = 0
     } catch (error) {
-      // Without rows to read, the node may never try a write that would fail.
+      // A server that stays behind is reported from here, because a node that cannot read rows may never try the write that would report
+      // it.
       if (error instanceof DatabaseBehindError) behindMs += BEAT_MS
       if (isBcosError(error, 'STORAGE_LEASE_LOST') || behindMs > data.retryMs) {
         owner.send('lost', plainErrorOf(error))

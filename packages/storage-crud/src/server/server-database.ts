@@ -58,7 +58,7 @@ export interface ServerDatabase<TPosition = unknown> extends ServerReader<TPosit
   open(): Promise<DatabaseHead>
   /** Writes a block, and resolves when it is durable. Reads show the state before it until {@link settle}. */
   commit(blockNumber: number, writes: readonly ServerWrite[]): Promise<DatabaseHead>
-  /** Lets reads show the committed block, once the thread of the node has seen it. */
+  /** Makes reads show the block of the last commit. It is called once the thread of the node has seen that commit succeed. */
   settle(): Promise<void>
   /** Replaces all rows of some keys, atomically and durably. The block stays the same. */
   rewrite(rows: readonly RowsOfKey[]): Promise<DatabaseHead>

@@ -71,7 +71,7 @@ function serverReader(kind: ServerKind, init: ServerEngineInit, failsFast: boole
       const terms = { logger: silentLogger, onLost: () => {}, keepsAlive: false, failsFast }
       client = new DatabaseClient({ data, threadFile, ...terms })
       try {
-        // Most readers that fail fast never read, and a pooler may have no connection for them.
+        // A reader that fails fast does not connect yet. Most of them never read, and a connection pooler may have no connection for them.
         if (failsFast) await client.opened()
         else await client.call('closeView', (await client.call('openView')).id)
       } catch (error) {

@@ -228,7 +228,7 @@ class ServerTables implements ServerStorage {
   }
 
   async #fetch(keys: readonly TableKey[]): Promise<void> {
-    // A write replaces the map, so that an outdated answer reaches nobody.
+    // Keeps the current map. A write during the wait replaces `#fetched`, so an outdated answer goes into a map that nobody reads.
     const fetched = this.#fetched
     for (const { table, key, rows } of unpackRows(await this.#open.call('read', keys))) {
       fetched.set(placeOf(table, key), rows)

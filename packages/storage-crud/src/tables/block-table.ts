@@ -200,7 +200,8 @@ export class BlockTable implements EditableTable {
   removeRows(key: ByteText, rows: readonly Row[]): number {
     for (const row of rows) {
       row.isRemoved = true
-      // After a rollback of the removal, 2.x no longer finds the row by values that it gets later.
+      // For a program, the row also counts as updated. Otherwise, as in 2.x, a rollback of the removal would leave a row that is not found
+      // by values that it gets later.
       if (this.#makeDirty(key, row) && this.#log.servesProgram) this.#markUpdated(key, row.id)
       this.#log.removed(this.#changed(row))
     }
@@ -218,8 +219,8 @@ export class BlockTable implements EditableTable {
   }
 
   /**
-   * The row to restore when a write fails. Among rows with the same id, the block keeps the first changed one and finds
-   * it again.
+   * The row to restore when a write fails. Among rows with the same id, that is the one that was changed first, because the block keeps and
+   * finds only that one.
    */
   #changed(row: Row): Row {
     return row.id === 0 ? row : (this.dirtyRows.get(row.id) ?? row)

@@ -126,7 +126,7 @@ export class BlockTables implements EditableTables {
 
   open(name: string): EditableTable | undefined {
     const table = this.#open(name, true)
-    // Callers keep the tables of accounts, so the number of their openings depends on the lanes.
+    // Opening an account's table is no work: callers keep those tables, so the number of openings would depend on the lanes.
     if (table === undefined || isUserTable(name))
       this.#log.meter?.read(SystemTableName.tables, name)
     return table !== undefined && this.#log.servesProgram ? this.#forProgram(table) : table
@@ -189,7 +189,7 @@ export class BlockTables implements EditableTables {
       if (!this.#log.servesProgram) return this.#storage.select(table, key)
       return this.reads.select(table, key)
     } catch (error) {
-      // Native contracts turn unknown errors into receipts, which no other node would have.
+      // Unknown errors are wrapped, because a native contract would turn them into a receipt that no other node has.
       const isKnown = isBcosError(error) && error.code.startsWith('STORAGE_')
       if (isKnown || error instanceof InvariantViolation) throw error
       throw new StorageReadError(table, messageOf(error), error)
@@ -379,7 +379,7 @@ export class BlockTables implements EditableTables {
     if (this.#absent.get(name) === this.#catalogueWrites() && this.#log.touches === undefined) {
       return undefined
     }
-    // Each lane loads the table again, so reporting it would make work depend on the lanes.
+    // Loading a table is not counted as work. Each lane loads it again, so the count would depend on the lanes.
     const { meter } = this.#log
     this.#log.meter = undefined
     try {

@@ -140,7 +140,7 @@ function addTable(
 ): void {
   const { blockNumber } = target
   if (target.storage.takesChanges === true) table.cells.allAsRows()
-  // A contract can change the key field of a row to the key of a plain cell.
+  // The cells that these rows name are turned into rows, because a contract can change the key field of a row to the key of a plain cell.
   for (const row of [...newRows, ...table.dirtyRows.values()]) {
     table.cells.asRows(row.get(table.keyField) ?? '')
   }

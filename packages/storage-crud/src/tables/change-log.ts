@@ -88,8 +88,8 @@ export class ChangeLog {
   }
 
   /**
-   * Reverts a transaction. As in C++ nodes, some effects remain (protocol/state §2): the flag of the table, and a changed
-   * committed row among the changed ones with its old values. For contracts, a previously missing field becomes empty text.
+   * Reverts a transaction. As in C++ nodes, some effects remain (protocol/state §2): the table stays flagged as written, and a committed
+   * row stays listed as changed, although with its old values. For contracts, a previously missing field becomes empty text.
    */
   rollback(savepoint: number): void {
     this.assertUnfinished()
@@ -105,7 +105,8 @@ export class ChangeLog {
   /** Discards the later savepoints, and returns the number of changes that stay. */
   #returnTo(savepoint: number): number {
     if (savepoint === 0) {
-      // A refused creation reverts the whole transaction, and the frames around it still use their savepoints.
+      // Any savepoint stays valid after this. A refused creation reverts the whole transaction, and the frames around it still use their
+      // savepoints.
       this.#highest = ANY_SAVEPOINT
       return 0
     }

@@ -173,7 +173,7 @@ export class TableCondition implements Condition, Matcher {
   }
 
   #copy(ofValues: readonly Comparison[]): TableCondition {
-    // A selection writes its key into the condition.
+    // A copy is needed because a selection writes its key into the condition.
     const copy = new TableCondition({ ...this.#rules, capsLimits: true }, UNCHECKED)
     for (const { field, operation, value } of ofValues) copy.#add(field, operation, value)
     copy.limit(this.#offset, this.#count)

@@ -69,8 +69,8 @@ export function beginBlock(init: PlainBlockInit): PlainBlock {
     },
     savepoint: () => tables.savepoint(),
     rollback(savepoint) {
-      // The tables of a chain would read 0 as the start of the block.
-      // A step that has undone earlier writes could not bring them back when it fails.
+      // Refuses 0, which the underlying tables would read as the start of the block. Also refuses a savepoint from before the running step,
+      // because the step could not bring the undone writes back when it fails.
       if (savepoint === 0 || savepoint < (steps.at(-1) ?? 0)) throw new StaleSavepointError()
       tables.rollback(savepoint)
     },

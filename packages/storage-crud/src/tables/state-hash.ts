@@ -111,7 +111,8 @@ function preimageWith(table: BlockTable, cells: readonly PackedCells[]): Uint8Ar
     }
   }
   const added = textToBytes(textOf(survivingNewRows(table)))
-  // The two names lie behind the result, because a view of their own would cost as much as a small table.
+  // The names of the two fields are stored in the same buffer, after the result. A separate view for them would cost as much as a small
+  // table.
   const keyName = layout.length + added.length
   const valueName = keyName + keyField.length
   const bytes = allocBytes(valueName + valueField.length)
