@@ -43,7 +43,8 @@ export function asAdministrator<TSelf>(
   subject: unknown,
 ): NativeFrame<TSelf> {
   if (rule.checksCaller === true) return call
-  // With `ethereum`, the executor has refused each call of a contract that does not manage a contract of this transaction.
+  // With `ethereum`, no check is needed here: the executor has already refused every call from a contract, unless it manages a contract
+  // that this transaction has created.
   const managesOwn =
     rule.managesContract === true && (call.hasEthereum === true || isCalledBy(call, subject))
   if (!isDirect(call) && !managesOwn)
@@ -92,7 +93,8 @@ export function assertSpeaksFor(call: NativeFrame, contract: Address): void {
  */
 export function claimName(call: NativeFrame, name: string, first: Address | undefined): void {
   const { tables, sender, suite } = call
-  // The members of an alliance find their shared contracts under common names, which none of them must be able to take.
+  // Names have no owners in a closed group. The members of an alliance find their shared contracts under common names, and none of them may
+  // be able to take such a name for itself.
   if (!hasSafeRules(tables) || committedConfig(tables, CLOSED_GROUP_KEY) !== undefined) return
   if (call.isDelegated === true) refuse('A name takes no delegated call.')
   const key = `name_owner_${toHex(suite.hash(textToBytes(name)))}`

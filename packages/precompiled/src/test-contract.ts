@@ -140,7 +140,7 @@ export function testContract<TSignature extends string, TEvent extends string>(
   }
 
   const testWith = (options: CallOptions): ContractTest<TSignature, TEvent> => ({
-    // The codecs follow the same signature as the types.
+    // The cast is safe: the codecs and the types are derived from the same signature.
     // oxlint-disable-next-line typescript/no-unsafe-type-assertion
     call: (name, ...args) => call(options, name, args) as never,
     with: (more) => testWith({ ...options, ...checkedOptions(more) }),

@@ -53,7 +53,7 @@ function entryOf(tables: StateTables, member: Address): GroupMember | undefined 
   return readGroup(tables).members.find((one) => one.member === member)
 }
 
-/** Whether this member needs to consent to its replacement, so that a vote alone gets nothing of it. */
+/** Whether this member can be replaced only with its consent, so that a vote alone cannot take anything from it. */
 export function isProtectedMember(tables: StateTables, member: Address | undefined): boolean {
   if (member === undefined || !hasConsent(tables)) return false
   return needsConsent(readMandates(tables), member, readGroup(tables).approvals)
@@ -65,7 +65,7 @@ export function assertConsented(tables: StateTables, former: Address, member: Ad
     refuse('Neither the recovery key nor the trustee of the member has consented to this key.')
 }
 
-/** Fails the call if only a vote has given the member its present node. */
+/** Fails the call if the member has its present node only by a vote, and has not listed that node as its own. */
 export function assertOwnNode(tables: StateTables, member: Address): void {
   if (!hasConsent(tables)) return
   if (!isOwnNode(member, entryOf(tables, member)?.nodeId ?? '', configOf(tables)))
@@ -85,7 +85,7 @@ function isInForce(mandates: Mandates, mandate: Mandate, isConsented: boolean): 
   return present !== undefined && encodeMandate(present) === encodeMandate(mandate)
 }
 
-/** Whether a consent comes from a trustee whose office a mandate of another alliance has passed to another key. */
+/** Whether a consent comes from a trustee whose key was replaced, at some point, by a mandate of another alliance than the member's. */
 function isOfForeignTrustee(
   mandates: Mandates,
   { former, member }: Mandate,

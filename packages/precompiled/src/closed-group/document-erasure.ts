@@ -25,7 +25,7 @@ import { add, append, presentKey, recordOf, store, timeOf } from './document-row
 import { configOf, readGroup, readValue, splitList, writeValue } from './stored.ts'
 import { DECIDED, requireDirectCall, vote } from './votes.ts'
 
-/** The row in which the space of the document counts. */
+/** The key of the row in which the document's size is counted: its sender's used or retained space. `undefined` once it counts in neither. */
 function spaceKeyOf({ sender, erasedBlock, erasure }: DocumentRecord): string | undefined {
   if (erasedBlock === undefined || erasure === 'undelivered') return Key.used(sender)
   return erasure && Key.retained(sender)
@@ -120,7 +120,10 @@ export function afterNewRegulators(call: NativeFrame): void {
 const hasComplained = ({ status, note }: DocumentRecipient): boolean =>
   status === 'missing' || status === 'wrong' || note === 'lost'
 
-/** Excuses the regulators that have asked for an erased document in vain. One that is merely offline is still awaited. */
+/**
+ * Votes that an erasure no longer waits for the regulators that have reported the document as missing. A regulator that is merely offline
+ * is still awaited.
+ */
 export function waiveDelivery(call: NativeFrame, id: Uint8Array): number {
   const record = recordOf(call, id)
   const lacking = awaitedRegulators(record, configOf(call.tables)).filter(hasComplained)

@@ -126,7 +126,7 @@ export class Gate implements GroupGate {
     const { tables, suite, rules = DEFAULT_RULES } = this.#context
     const selector = selectorOf('close(string,bytes)', suite)
     if (!equalBytes(input.subarray(0, SELECTOR_BYTES), selector)) return undefined
-    // The leaders of rPBFT change the nodes by transactions of their own.
+    // A group with rPBFT cannot be closed, because its leaders change the nodes by transactions of their own.
     if (!rules.hasCommittee || committedConfig(tables, ConfigKey.notifyRotate)) return undefined
     const group = decodeClosedGroup(String(readArgument('string', argumentBytes(input), 0)))
     const signatures = readArgument('bytes', argumentBytes(input), WORD)

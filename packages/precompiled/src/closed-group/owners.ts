@@ -121,7 +121,10 @@ function assertNotReplaced(tables: StateTables, member: Address): void {
     refuse('This key of a member has been replaced.')
 }
 
-/** Fails the call for an address that no vote may make a member. An account would lose its owner by that. */
+/**
+ * Fails the call for an address that no vote may make a member: a replaced root key, or an account of a protected member, which would lose
+ * its owner by joining.
+ */
 export function assertMayJoin(tables: StateTables, member: Address): void {
   assertNotReplaced(tables, member)
   if (!hasOwnership(tables)) return
@@ -174,8 +177,8 @@ function releaseAccount(call: NativeFrame, account: Address): number {
 }
 
 /**
- * Releases an account from its owner, who must ask first. Its request ends with its root key, and holds only for the state in which the
- * account was.
+ * Releases an account from its owner, who must ask for that first. The request lapses when the owner's root key is replaced, or when the
+ * account's ownership changes.
  */
 function releaseWithOwner(call: NativeFrame, account: Address): number {
   requireDirectCall(call)
@@ -212,7 +215,8 @@ function replaceMember(call: NativeFrame, former: Address, member: Address): num
   if (code !== undefined) return code
   const replaced = [...splitList(replacedMembers(tables)), [former, member]]
   writeValue(tables, REPLACED_MEMBERS_KEY, joinList(replaced))
-  // Only a key that has left under these rules can own itself. A vote must not take the property of any other address.
+  // The new key becomes the successor only if the former one owns itself, as only a key that has left under these rules does. A vote must
+  // not take the property of any other address.
   if (owner === former) store(tables, former, { owner, isRetired: true, successor: member })
   else if (owner === undefined) store(tables, former, { isRetired: true })
   return DECIDED

@@ -128,7 +128,7 @@ function setMinter(call: NativeFrame, account: Address, isMinter: boolean): numb
 function setGasPrice(call: NativeFrame, price: bigint): number {
   const setting = { key: GAS_PRICE_KEY, value: String(price) }
   return decide(call, setting, () => {
-    // Keeps the former price of gas. Receipts have no price, so that of old blocks must stay readable.
+    // Stores the former gas price too. Receipts contain no price, so the price of old blocks must stay readable.
     const former = committedConfig(call.tables, GAS_PRICE_KEY)
     if (former !== undefined) {
       const kept = { key: formerGasPriceKey(call.blockNumber), value: former.value }

@@ -63,7 +63,7 @@ function grantMember(call: NativeFrame, user: Address): number {
   if (isCommitteeMember(tables, member)) return ResultCode.memberExists
   return vote(call, { key: voteKey.membership(member), value: 'grant' }, () => {
     const count = addGrant(call, { table: tableAccess, address: member }, undefined)
-    // These grants fail without a message for a voter whose membership is not effective yet.
+    // These grants fail silently if the membership of the deciding voter is not in effect yet.
     for (const table of COMPANION_GRANTS) grant(call, table, member)
     addFirstWeight(call, member)
     return count
@@ -208,7 +208,7 @@ export const chainGovernance: NativeContract = {
       run: updateThreshold,
     }),
     builtIn('queryThreshold() view returns (int256 percent)', {
-      // Due to binary fractions, 29, 57 and 58 per cent are read as one less.
+      // The stored fraction is multiplied in floating point and truncated, so 29, 57 and 58 per cent are returned as 28, 56 and 57.
       run({ tables }) {
         const row = thresholdRow(tables)
         return Math.trunc(Number(fieldOf(firstRow(row ? [row] : []), 'value')) * 100)

@@ -35,7 +35,7 @@ function register(call: NativeFrame, { name, version, address, abi }: Registrati
   const contract = rules.checksCnsAddresses ? parseAddress(address) : undefined
   const isRefused = rules.checksCnsAddresses && contract === undefined
   if (contract !== undefined) {
-    // The result does not depend on the contract's state, but its table is open in this block from now on.
+    // The contract's table is opened only for the side effect that it stays open in this block. The result does not depend on it.
     tables.open(accountTable(contract))
     if (rules.checksArguments) {
       checkLength(name, CNS_NAME_BYTES_MAX)

@@ -114,14 +114,14 @@ export function vote(call: NativeFrame, proposal: Proposal, apply: () => number)
   if (!isCarried(call, proposal)) return 0
   const count = apply()
   const used = where(tables, 'value', proposal.value)
-  // Before 2.7, used votes for a threshold stay until they expire, because the search uses another key.
+  // Before 2.7, the votes that have changed the threshold stay until they expire, because their removal searches under the wrong key.
   const isMissed = proposal.key === voteKey.threshold && !rules.usesUpThresholdVotes
   const key = isMissed ? weightKey(proposal.key) : proposal.key
   votesTable(tables).remove(key, { condition: used, writer: undefined })
   return count
 }
 
-/** Like {@link vote}, but no member decides alone by its weight. */
+/** Like {@link vote}, but at least two members must vote for the proposal, whatever their weights, if the committee has that many. */
 export function voteOfTwo(call: NativeFrame, proposal: Proposal, apply: () => number): number {
   return vote(call, { ...proposal, votersMin: 2 }, apply)
 }

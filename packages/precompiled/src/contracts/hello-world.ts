@@ -24,7 +24,7 @@ function openTable({ tables, rules, gas }: NativeFrame): Table {
 export const helloWorld: NativeContract = {
   name: 'HelloWorld',
   address: 0x5001,
-  // Each build of this package has another text of the code, and 2.x fixes its results.
+  // The fingerprint is fixed, because the text of this code differs between builds of this package, while 2.x defines its results.
   sameResultsAs: '0000000000005001',
   summary: 'One text that everybody may read and change.',
   memory: 'calldata',

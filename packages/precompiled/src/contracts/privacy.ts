@@ -10,8 +10,8 @@ import { refuse } from '../framework/refusal.ts'
 import type { NativePrivacy } from '../native-privacy.ts'
 
 /**
- * The results of a signature check. The reference declares `bool`. Its error codes then read as `true` in Solidity before 0.8 and in
- * clients, so that an unreadable signature would be accepted. The output is the same for both types.
+ * The results of a signature check, as integers. The C++ node declares the result as `bool`, but Solidity before 0.8 and clients then read
+ * an error code as `true`, and would accept an unreadable signature. The output bytes are the same for both types.
  */
 const VERDICT = { valid: 1, invalid: 0 } as const
 

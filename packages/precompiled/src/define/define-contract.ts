@@ -89,7 +89,7 @@ export function defineContract<
     eventAbi,
   }
   assertConditions(contract)
-  // The type of the ABI follows from the same texts as its items.
+  // The cast is safe: the type of the ABI and its items are derived from the same signature texts.
   // oxlint-disable-next-line typescript/no-unsafe-type-assertion
   return { ...contract, abi: abiOf(contract) as never }
 }

@@ -46,7 +46,7 @@ class Reader {
     this.#text = String(text)
     this.#form = form
     this.#tokens = this.#text.match(TOKEN) ?? []
-    // The types that TypeScript derives depend on the places of these blanks.
+    // Refuses blanks in unusual places, because the types that TypeScript derives from the same text depend on where the blanks are.
     if (/ \[|[\])][\w$]|(?<!returns|[,>( ]) +\(|returns\(|returns {2}/.test(this.#text)) this.fail()
   }
 

@@ -88,7 +88,8 @@ function toAbi(type: string, value: NativeResult): AbiValue {
     const item = type.slice(0, -2)
     return value.map((one: ResultValue) => toAbi(item, one))
   }
-  // `encodeAbi` refuses these slips of a custom contract, but a committed block may contain their results.
+  // Tolerates two mistakes of custom contracts: a `bool` of another type, and empty text for an integer. `encodeAbi` refuses them, but a
+  // committed block may contain their results.
   if (type === 'bool') return TRUE.has(value)
   if (value === '' && type.includes('int')) return 0n
   if (value instanceof Uint8Array || typeof value === 'boolean') return value

@@ -20,7 +20,7 @@ const OBJECT_PREFIX = '0'.repeat(26)
  * stay registered even when their transaction is reverted (protocol/native-contracts §9).
  */
 export class ObjectRegistry implements NativeObjects {
-  /** Called before `get` refuses an address. A C++ node ends there. */
+  /** Called before `get` refuses an address. A C++ node crashes in that case. */
   onWrongKind: (() => void) | undefined
   /**
    * Two slots for each object, its kind and then the object, in the order of their addresses, with gaps for the objects of other threads.

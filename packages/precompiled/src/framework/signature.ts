@@ -144,7 +144,8 @@ function splitParameters(text: string): string[] {
 
 function typeAndName(part: string): [type: string, name: string] {
   const [type = '', name = ''] = part.trim().split(/ +/)
-  // Each call compares the types of its arguments, and the engine compares literals without reading them.
+  // Returns the string literal instead of the parsed text. Each call compares the types of its arguments, and the JavaScript engine
+  // compares literals without reading their characters.
   return [ELEMENTARY_TYPES.find((one) => one === type) ?? type, name]
 }
 

@@ -174,7 +174,7 @@ export class AssetBook {
     offer = '',
   ): void {
     const hasOwners = hasOwnership(call.tables)
-    // The sender of an offer must not stop it by pausing its own account, or by paying the invoice in another way.
+    // The sender of an offer must not be able to block its settlement by pausing its own account, or by paying the invoice in another way.
     const isBound = hasOwners && offer !== ''
     const isPrice = isBound && offer.startsWith(to)
     const receiver = this.addPending(call, [asset, to], this.#proofs.creditOf(statement), isPrice)
@@ -188,7 +188,7 @@ export class AssetBook {
       logPayment(call, asset, movement, { keys: pointsOf(statement, 0, AT.balance), offer })
     addRecords(call, asset, movement, receiver)
     if (offer === '' && firstAuditor(call, asset).length === 0) return
-    // An offer can be older than the present key of the auditor.
+    // With `ownership`, the auditor's key is taken from the statement, because an offer can be older than the auditor's present key.
     const auditor = hasOwners ? pointsOf(statement, AT.auditor) : assetNamed(call, asset).auditor
     const details = { offer, auditor: toHex(auditor) }
     for (const owner of new Set([from, to]))

@@ -186,7 +186,10 @@ export function payerOf(call: NativeFrame, receiver: AccountId, invoice: Uint8Ar
   return isFinal(call, row) ? fieldOf(row, 'payer') : ZERO_ADDRESS
 }
 
-/** Whether a row is from an earlier block. A refused creation can undo a payment of the same transaction after a contract has seen it. */
+/**
+ * Whether a row is from an earlier block, and so can no longer be undone. A newer payment can be: a refused creation undoes a payment of
+ * the same transaction, even after a contract has seen it.
+ */
 function isFinal({ blockNumber }: NativeFrame, row: Entry | undefined): row is Entry {
   return row !== undefined && Number(fieldOf(row, 'block')) < blockNumber
 }

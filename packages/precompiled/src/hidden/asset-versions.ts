@@ -64,7 +64,7 @@ export function upgradeGroup(call: NativeFrame): void {
   const { tables, origin, sender } = call
   call.gas.add(GAS)
   assertPlainCall(call)
-  // Permissions belong to the origin, so any contract that it calls could use them.
+  // Only a direct call counts. Permissions belong to the origin, so any contract that the origin calls could otherwise use them.
   if (sender !== origin || !systemTable(tables, SystemTableName.config).isAuthorized(origin)) {
     refuse('only an account that may change the system configuration can do this')
   }

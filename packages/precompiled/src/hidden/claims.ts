@@ -58,7 +58,10 @@ export function hiddenClaimReader(
   }
 }
 
-/** Returns a function that gives each order the balance which the previous order of its account leaves. */
+/**
+ * Returns a function that predicts the claim of an order. It assumes the balance that the sender has after its previous order with the same
+ * `tables`.
+ */
 function chainedClaims(proofs: NativeHiddenTransfers) {
   const latest = new WeakMap<StateTables, Map<string, ReturnType<typeof claimOf>>>()
   return (tables: StateTables, order: Omit<Order, 'note'>, terms: Uint8Array): PaymentClaim => {

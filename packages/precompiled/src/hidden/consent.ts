@@ -34,7 +34,7 @@ export function presentGiver(call: Tables): string {
   return giverOf(isClosed(call) ? 'sealers' : 'committee', decidersOf(call))
 }
 
-/** Whether a decision of the group can be that of this account's organisation alone. */
+/** Whether this account's organisation can make a decision of the group alone, because nobody else votes. */
 export function decidesAlone(call: Tables, account: Address): boolean {
   const [only = account, other] = decidersOf(call)
   if (other !== undefined) return false

@@ -83,7 +83,10 @@ export function creatorOf(call: NativeFrame, asset: ByteText): Address {
   return accountBehind(call, issuer) ?? issuer
 }
 
-/** Whether the only voter of the group also acts as the creator. After a new root key, only the successor shows that. */
+/**
+ * Whether the group's only voter is also the creator of the asset. If the creator has got a new root key, its successor is compared with
+ * the voter.
+ */
 export function isOnlyVoter(call: NativeFrame, creator: Address): boolean {
   if (decidesAlone(call, creator)) return true
   if (!hasAssetCreators(call)) return false

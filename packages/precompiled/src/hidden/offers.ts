@@ -235,7 +235,8 @@ export function stateOf(call: NativeFrame, offer: Offer): string {
     accountOf(call, asset, to).viewingKey,
   )
   const binding = BINDINGS.find(call, toHex(id))
-  // A key that the old one has linked reads the offer too. So a creator that audits its own asset cannot void its offers.
+  // The offer stays valid while the auditor's key has only been replaced with a link to the old key, because the new key can then read it
+  // too. So a creator that audits its own asset cannot void its offers.
   const isForAuditor =
     equalBytes(auditor, assetNamed(call, asset).auditor) ||
     binding?.('lost_keys') === String(countIn(call, LOST_KEYS, keyOf(asset)))
@@ -249,7 +250,10 @@ function swapArguments(id: Uint8Array, asset: ByteText, invoice: Uint8Array): Ui
   return encodeAbi(['bytes32', 'string', 'bytes32'], [id, textToBytes(asset), invoice])
 }
 
-/** Stores what keeps a new offer valid. For a swap, it also binds the account that receives the price. */
+/**
+ * Stores how often the auditor's key has been lost so far, by which `stateOf` tells whether a new offer is still valid. For a swap, it also
+ * stores the asset of the price, and counts the price as awaited by the sender's account.
+ */
 function bind(call: NativeFrame, { asset, from }: Payment, terms: Terms): void {
   const price = terms.target === HIDDEN_ASSET_ADDRESS ? checkedPriceAsset(call, from, terms) : ''
   if (price !== '') addToCount(call, AWAITED_PRICES, keyOf(price, from), 1n)

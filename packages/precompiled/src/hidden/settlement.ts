@@ -67,7 +67,8 @@ function vaultFunctions(
         run(call, ...[asset, auditor, token, unit, maker, manager]) {
           const { suite } = call
           book.createV2(call, asset, auditor)
-          // The address of CREATE2 proves the constructor too, which could have given the reserve away.
+          // The caller must have the CREATE2 address of the vault's code. That address also proves which constructor has run: another one
+          // could have given the reserve away.
           const code = suite.hash(settlement.vaultCode(suite.name))
           const vault = suite.hash(concatBytes(Uint8Array.of(0xff), fromHex(maker), NO_WORD, code))
           if (toHex(vault.subarray(12)) !== call.sender) refuse('only a vault can back an asset')

@@ -68,7 +68,7 @@ export function hiddenTransfers(proofs: NativeHiddenTransfers): NativeContract {
         criticalFields: () => [],
         run(call, first, second) {
           chargeSum(call)
-          // Version 1 of the hidden assets adds any number of points for the price of four.
+          // Version 1 of the hidden assets adds any number of points for the price of four, so later versions refuse longer input.
           const isTooLong = first.length > CREDIT_BYTES && groupUpgrade(call) !== undefined
           if (!isTooLong) call.noteWork?.(WORK.sum * Math.floor(first.length / CREDIT_BYTES))
           const sum = isTooLong ? undefined : proofs.addEncrypted(first, second)

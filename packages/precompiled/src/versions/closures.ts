@@ -124,6 +124,7 @@ export function freeNamesOf(
       if (!(error instanceof Error) || error.name !== 'SyntaxError') throw error
     }
   }
-  // `import.meta` and private members compile only in their own place.
+  // The text has not compiled, so all names count as free. That happens with `import.meta` and private members, which compile only in their
+  // original place.
   return names
 }

@@ -79,9 +79,10 @@ class Describer {
     if (types.isTypedArray(value)) return `[${value.join()}]`
     if (types.isRegExp(value)) return String(value)
     if (types.isDate(value)) return `date ${value.getTime()}`
-    // An instance of a class, such as a logger, has its state where nobody can compare it.
+    // An instance of a class, such as a logger, is not described, because its state is hidden and cannot be compared.
     if (!isPlain(value)) return 'instance'
-    // A function can depend on the order of members. A declaration cannot.
+    // The members of a value that a function uses keep their order, because the function can depend on it. Those of the declaration are
+    // sorted.
     const members = Object.entries(value)
     return list(user ? members : members.toSorted(([one], [other]) => compare(one, other)))
   }
@@ -117,7 +118,7 @@ class Describer {
     const [member, ...rest] = members
     const isMember = member !== undefined && isReference(value) && Object.hasOwn(value, member)
     if (isMember && !isCode(value) && isPlain(value) && !usesThis(Reflect.get(value, member))) {
-      // CommonJS writes the name of a module before each of its exports.
+      // The name of a module is left out, because code compiled to CommonJS writes it before each imported name.
       const prefix = Object.hasOwn(value, '__esModule') || isNamespace(value) ? '' : `${name}.`
       return prefix + this.#constant([member, ...rest], Reflect.get(value, member), user)
     }
