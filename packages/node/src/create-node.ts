@@ -60,8 +60,8 @@ export interface NodeInit extends ReplaceableParts {
   /** The cores for which the node plans its threads. @default `BCOS_TS_CORES`, or all */
   readonly cores?: number | undefined
   /**
-   * How many groups get their own thread without `tx_execute.own_thread`. With any number, groups that wait for an HSM or a database server
-   * get one too. @default none
+   * How many groups get their own thread without `tx_execute.own_thread`. If this is set to any number, groups that wait for an HSM or a
+   * database server get a thread too. @default none
    */
   readonly groupThreadsMax?: number | undefined
   readonly contracts: ChainContracts
@@ -168,7 +168,7 @@ export function createNode(given: NodeOptions): BcosNode {
   const setForwarding = (routes: NodeConfig['forwarding']): void => forwarder.setRoutes(routes)
   const settingsOf = (groupId: number) => groups.settingsOf(groupId)
   const services = { node: service, groups, network, rpc, flow, settingsOf, logger }
-  // Servers read the metrics, so they get the object of the program.
+  // Servers read the metrics, so they get the program's original object, and not the guarded one.
   const servers = init.servers({ ...services, setForwarding, metrics: given.metrics ?? noMetrics })
   const order: readonly Startable[] = [network, groups, stalls, forwarder, ...servers]
   const shown = withBlockingChains(groups)

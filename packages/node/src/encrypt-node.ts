@@ -39,7 +39,7 @@ export interface EncryptNodeInit {
   readonly keyManager: string
   readonly suite: CryptoSuite
   readonly random: RandomSource
-  /** Leaves the keys plain that a C++ node cannot decrypt, and decrypts them if they are encrypted. @default false */
+  /** Keys that a C++ node cannot decrypt stay unencrypted, and are decrypted if they are encrypted now. @default false */
   readonly isForCppNode?: boolean | undefined
   /** Called after all checks, before the first change. It can refuse the encryption by throwing. */
   readonly beforeChanges?: () => void | Promise<void>
@@ -60,7 +60,7 @@ export async function encryptNode(init: EncryptNodeInit): Promise<void> {
   )()
 }
 
-/** Makes the checks of {@link encryptNode}. Its result does the work, and resolves with the data key. */
+/** Makes the checks of {@link encryptNode}, and returns a function that does the encryption and resolves with the data key. */
 export async function planNodeEncryption(
   init: EncryptNodeInit,
 ): Promise<() => Promise<Uint8Array>> {
@@ -116,7 +116,7 @@ export async function enableEncryption(init: EncryptNodeInit): Promise<DataEncry
   const dataKey = toHex(random.bytes(DATA_KEY_BYTES))
   const address = parseEndpoint(keyManager)
   const cipherDataKey = await requestCipher(address, dataKey)
-  // A key that the manager cannot return must not be used.
+  // Asks the key manager for the new key before storing anything, because a key that it cannot return must not be used.
   const returned = await requestDataKey({ keyManager: address, cipherDataKey }, { waitMs: 0 })
   writeSecurity(configFile, {
     enable: 'true',

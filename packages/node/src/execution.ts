@@ -139,8 +139,8 @@ export async function openChain(init: ChainInit): Promise<Chain> {
 }
 
 /**
- * The genesis as older templates would have written it. A program may have written the file of an older group again, from today's template.
- * Only the state says which rules the group has.
+ * The variants of this genesis that older templates would have written. A program may have rewritten the genesis file of an older group
+ * from today's template, so only the state tells which rules the group has.
  */
 function olderForms(genesis: GenesisParameters): readonly GenesisParameters[] {
   const { ethereum, extensions = [], terms } = genesis
@@ -150,7 +150,7 @@ function olderForms(genesis: GenesisParameters): readonly GenesisParameters[] {
     extensions: last.extensions.filter((name) => name !== 'asset_creators'),
   }
   const old = { ...recent, extensions: recent.extensions.filter((name) => name !== 'consent') }
-  // A genesis with terms has no older form, because terms are newer than the remaining rules.
+  // A genesis with terms has no still older forms, because terms are newer than the rules that those forms lack.
   if (terms !== undefined) return [last, recent, old]
   const older = { ...old, extensions: old.extensions.filter((name) => name !== 'ownership') }
   return ethereum

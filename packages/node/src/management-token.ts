@@ -31,7 +31,8 @@ export function openManagement(
   let path = join(files.folder, TOKEN_FILE)
   try {
     path = writeToken(files, TOKEN_FILE, token)
-    // A command sends the token only to its own node, whose port it otherwise reads in config.ini beside it.
+    // If the token is not beside config.ini, the port is written beside the token. A command sends the token only to its own node, whose
+    // port it normally reads from the config.ini in the token's folder.
     if (dirname(path) !== files.folder)
       replaceFile(join(dirname(path), 'management.port'), `${rpc.http.port}\n`)
   } catch (error) {

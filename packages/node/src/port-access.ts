@@ -85,8 +85,8 @@ export function ownPortAccess(
 }
 
 /**
- * The token of the node's own commands, for documents and for a port on which their address proves nothing.
- * Start it after the port is open, so that a second process cannot replace the token of the first.
+ * The token by which commands on this machine identify themselves to the node: for documents, and on a port where a local address proves
+ * nothing. Start it after the port is open, so that a second process cannot replace the token of the first.
  */
 export function localToken(files: Folder, logger: Logger): Startable & { readonly token?: string } {
   const token = toHex(systemRandom.bytes(32))

@@ -34,7 +34,7 @@ export function writePeers(
   const bad = endpoints.find((one) => !PRINTABLE.test(one))
   if (bad !== undefined) throw new InvalidArgumentError(JSON.stringify(bad), 'is not an address')
   return editFile(configFile, (text) => {
-    // The parser also refuses a file that an editor has emptied before it writes.
+    // The old text is parsed first. That also refuses an empty file, as an editor leaves it for a moment before it writes.
     parseNodeConfig(text, configFile)
     const next = edit(withPeers(text, endpoints))
     checkPeers(next, configFile, endpoints)

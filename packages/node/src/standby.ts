@@ -94,7 +94,8 @@ export async function waitForDatabases(
       if (!isBcosError(error, 'STORAGE_UNAVAILABLE')) throw error
       reason = messageOf(error)
       heldSinceMs = Infinity
-      // The process that holds the database could not extend its lease either, and may need to open its groups again.
+      // After an outage of the server, the standby waits longer. The process that holds the database could not extend its lease meanwhile,
+      // and may need to open its groups again.
       notBeforeMs = clock.nowMs() + 3 * BEAT_MS
     }
     if (reason !== undefined && reason !== reported) report((reported = reason))

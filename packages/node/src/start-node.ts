@@ -90,8 +90,8 @@ export interface StartOptions extends ReplaceableParts {
   /** The cores for which the node plans its threads. @default `BCOS_TS_CORES`, or all */
   readonly cores?: number | undefined
   /**
-   * How many groups get their own thread without `tx_execute.own_thread`. With any number, groups that wait for an HSM or a database server
-   * get one too. @default none
+   * How many groups get their own thread without `tx_execute.own_thread`. If this is set to any number, groups that wait for an HSM or a
+   * database server get a thread too. @default none
    */
   readonly groupThreadsMax?: number | undefined
   /** @default `chainContracts(suites)`: those of a 2.9 chain */

@@ -14,7 +14,7 @@ export function writeToken(
   const data = resolve(folder, config.group.dataPath)
   const [usual, spare] = [join(folder, name), join(data, name)]
   try {
-    // Commands prefer a token in the data folder, so one of an earlier run must go.
+    // Removes a token that an earlier run has left in the data folder, because commands would prefer it.
     removeFile(spare)
     replaceFile(usual, `${token}\n`, MODE)
     return usual

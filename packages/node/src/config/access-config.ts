@@ -114,7 +114,8 @@ function readJwt(ini: IniFile): AccessRules['jwt'] {
     return value
   }
   const has = (key: string): boolean => hasAny(ini, [key])
-  // Many issuers give a JWT to every application, so only the word `none` lets the audience alone decide.
+  // By default the claim `roles` is required. Many issuers give a JWT to every application, so the audience alone is enough only if the
+  // setting is `none`.
   const claim =
     has('jwt_methods_claim') || has('jwt_methods_prefix')
       ? text('jwt_methods_claim', 'the name of a claim, such as roles or scope, or none')

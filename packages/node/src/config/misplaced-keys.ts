@@ -35,7 +35,7 @@ export function refuseMisplacedKeys(ini: IniFile, kind: 'node' | 'group'): void 
 }
 
 function remedyFor({ section, key, value }: IniEntry): string | undefined {
-  // Other programs have a key `management` too, so only this node's values count.
+  // Other programs have a key `management` too, so it counts as misplaced only with one of this node's values, `token` or `open`.
   if (key === 'management' && !/^["']?(?:token|open)\b/i.test(value)) return undefined
   const [own, whole] = [lettersOf(key), lettersOf(section + key)]
   const [nearest] = SPELLINGS.map(({ right, letters }) => {

@@ -8,7 +8,7 @@ const MEGABYTE = 1024 * 1024
 export type SharesConfig = NonNullable<TxPoolInit['shares']> | false
 
 export function readShares(ini: IniFile, { database }: StorageConfig): SharesConfig {
-  // An SQL server creates a table for each contract.
+  // The default time for creating a table is longer with an SQL server, which creates a real table for each contract.
   const tableMs = database === undefined || database.system === 'mongodb' ? 1 : 15
   const shares = {
     blockMs: ini.integer('shares.block_time', 500, { min: 10, max: 2000 }),

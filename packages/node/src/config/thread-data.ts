@@ -49,7 +49,10 @@ interface ProofData {
 }
 
 type Role =
-  /** The role of a lane, or of the thread of long calls. Programs pass its data to `createThreadLanes`, so it has no tag. */
+  /**
+   * The role of a lane, or of the thread of long calls. It has no `role` value, because programs pass the data of these threads to
+   * `createThreadLanes` themselves.
+   */
   | { readonly role?: undefined }
   | { readonly role: 'job'; readonly job: DataJob }
   | { readonly role: 'group'; readonly group: GroupThreadData; readonly own: OwnThreadData }

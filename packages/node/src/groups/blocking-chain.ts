@@ -6,7 +6,7 @@
 import { withBlockingReads } from '@bcos-ts/storage-crud/internal/maintenance'
 import type { GroupManager, ManagedGroup } from './group-manager.ts'
 
-/** The same object with some other members. Its methods read archived blocks at once. */
+/** A proxy of `target` with the members in `replaced`. Its methods read archived blocks synchronously. */
 function blocking<T extends object>(target: T, replaced: Partial<T> = {}): T {
   return new Proxy(target, {
     get(_, name) {

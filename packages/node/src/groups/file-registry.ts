@@ -67,8 +67,8 @@ export class FileGroupRegistry implements GroupRegistry {
   }
 
   /**
-   * Closes the data of these groups to the other users of the machine. Returns the folders that stay open. Where the
-   * common folder cannot be closed, as in a volume of root, that of each group is.
+   * Denies the other users of the machine access to the data of these groups. Returns the folders that could not be protected. If the
+   * common data folder cannot be protected, as in a volume that root owns, the folder of each group is protected instead.
    */
   protectData(groupIds: readonly number[] = this.ids()): readonly string[] {
     const holdsSettings = !relative(this.#dataFolder, this.#configFolder).startsWith('..')
@@ -79,7 +79,7 @@ export class FileGroupRegistry implements GroupRegistry {
   status(groupId: number): string | undefined {
     const { status } = this.#paths(groupId)
     if (!existsSync(status)) return undefined
-    // A damaged character may be invalid UTF-8.
+    // The file is read as Latin-1, because a damaged character may be invalid UTF-8.
     const text = readFileSync(status, 'latin1').trim()
     const known = closestStatus(text)
     if (known !== undefined && known !== text) replaceFile(status, known)

@@ -17,7 +17,7 @@ import type { GroupContext } from './group-components.ts'
 /** Throws `NODE_OTHER_PARTS` if the contracts would execute the blocks up to `height` differently. */
 export function checkContracts(context: GroupContext, height: number): void {
   const history = historyOf(context)
-  // A storage of a program may have no folder.
+  // A storage that a program gives as a function may have no folder, so its contracts are recorded only if there are custom ones.
   if (context.parts.storageKind !== 'function' || history.versions.length > 0)
     keepContracts(history, height)
 }

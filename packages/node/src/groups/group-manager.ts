@@ -95,7 +95,7 @@ export class GroupManager implements GroupManagement, Startable {
   readonly #changes = new Emitter<GroupChange>()
   /** Groups whose data cannot be written at present, with a function to cancel the wait. */
   readonly #waiting = new Map<number, () => void>()
-  /** Groups that have waited, until they run or wait again. */
+  /** Groups that are being opened again after a wait. A group stays here until it runs, or has to wait again. */
   readonly #reopening = new Set<number>()
   /** Latest failures of groups with their own thread. */
   readonly #failures = new Map<number, { readonly count: number; readonly atMs: number }>()
@@ -433,7 +433,8 @@ export class GroupManager implements GroupManagement, Startable {
           }
         : { code: GroupCode.exists, message: `Group ${groupId} already exists` }
     }
-    // A status without a genesis remains after a crash during an earlier attempt. Its settings file can be replaced.
+    // A settings file is an obstacle only if the group has no status. A status without a genesis is left by a crash during an earlier
+    // attempt to create the group, whose settings file can be replaced.
     if (has.settings && word === undefined) {
       const message = `Group config file for group ${groupId} already exists`
       return { code: GroupCode.settingsExist, message }

@@ -42,7 +42,8 @@ export function createClock(
 ): PeerClock {
   const { clock, self, logger } = components
   const { statusHasTime } = settings.genesis.rules ?? DEFAULT_RULES
-  // In formats whose status has no time, no member could confirm the clock of the only sealer.
+  // The clock gets no evidence in formats whose status messages have no time, because no member could then confirm the clock of the only
+  // sealer.
   const evidence = statusHasTime ? { chain, monotonic: monotonicClock, logger } : undefined
   return createGroupClock({ clock, self, sealers: () => chain.membership().sealers, evidence })
 }

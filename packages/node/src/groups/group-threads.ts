@@ -39,7 +39,7 @@ export function threadProgramOf(
     rules,
   }
   return {
-    // In a bundle, only a caller that starts a thread fails.
+    // A getter, because `threadEntry` throws in a bundle, and only a caller that really starts a thread should fail.
     get entry() {
       return threadEntry('worker threads')
     },

@@ -29,7 +29,8 @@ export function openIndex(
   const logger = components.logger.child('INDEX')
   const execution = { suite, genesis, ...contracts, virtualMachine, evm: config.execution.evm }
   const isWithoutPlan = config.execution.isWithoutPlan === true
-  // The history of state is in the data folder, so another machine that takes over the database has none.
+  // With a database server, the index can replay blocks. The history of state is in the data folder, so another machine that takes over the
+  // database does not have it.
   const replay: ChainSourceInit['replay'] = config.storage.database && {
     path: `${indexOf(dataFolder)}.replay`,
     sizeMax: config.storage.historyBlocks === 0 ? 0 : (config.index?.replayMax ?? 0),

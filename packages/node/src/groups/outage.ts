@@ -14,8 +14,8 @@ import type { GroupContext } from './group-components.ts'
 const STOP_MS = 20_000
 
 /**
- * The time limit for stopping a group with a database server, which must close in order to open again. The lease of the database keeps out
- * the writes that the group leaves behind.
+ * The time limit for stopping a group with a database server. Such a group must close before it can open again, even if a part of it hangs.
+ * The lease of the database keeps out any later writes of that part.
  */
 export function stopLimitOf({ settings, components }: GroupContext): GroupInit['stopLimit'] {
   const { timers, logger } = components

@@ -6,9 +6,9 @@ import { withKeys } from '@bcos-ts/protocol/internal/ini'
 import type { GroupSettings } from '../config/group-settings.ts'
 
 /**
- * Switches the binary log on before the first import of a group that began with one sealer. A C++ node that comes back has
- * no peer for the later blocks, and would begin another chain without that log. Call it only for a node without disk
- * encryption, because the log is plain.
+ * Switches the binary log on before the first import of a group that began with one sealer. If the operator returns to the C++ node, that
+ * node has no peer from which to get the later blocks, and would begin another chain without the log. Call it only for a node without disk
+ * encryption, because the log is not encrypted.
  */
 export function withWayBack(settings: GroupSettings, logger: Logger): GroupSettings {
   const { genesis, config, settingsFile } = settings

@@ -65,9 +65,9 @@ async function importParts({ href }: URL): Promise<Parts | undefined> {
 type CompiledExports = Parts & { readonly default?: CompiledExports; readonly __esModule?: boolean }
 
 /**
- * The real default export of a module. Node.js takes all of `module.exports` for the default export of CommonJS, while compilers put
- * `export default` into its member `default`. A module that exports this again can add a level, and some let the member refer to its
- * object.
+ * The real default export of a module. For CommonJS, Node.js takes all of `module.exports` as the default export, while compilers put
+ * `export default` into `module.exports.default`. A module that re-exports such an object can add another level, and in some modules
+ * `default` refers to the object that contains it.
  */
 function unwrapDefault(exported: CompiledExports | undefined): Parts | undefined {
   if (!isObject(exported)) return exported

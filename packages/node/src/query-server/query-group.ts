@@ -80,7 +80,7 @@ export class QueryGroup implements GroupService, Startable {
   /** Whether the last look at the database succeeded. */
   isFresh = false
 
-  /** Shows the latest block of the node. */
+  /** Moves this group's view to the latest block that the node has committed. */
   async refresh(): Promise<void> {
     try {
       if (await this.#view.refresh()) await this.#read()

@@ -114,7 +114,7 @@ function probesOf(groups: readonly QueryGroup[]): Required<HttpServerInit>['prob
   return healthProbes(details)
 }
 
-/** Shows every new block. A database that does not answer is asked again. */
+/** Refreshes the group regularly, so that it answers from the latest block. A database that does not answer is asked again. */
 function follow(group: QueryGroup, logger: Logger): () => void {
   let isBusy = false
   const refresh = async (): Promise<void> => {

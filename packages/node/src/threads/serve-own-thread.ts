@@ -69,7 +69,7 @@ async function open(init: OwnThreadInit, host: GroupHost): Promise<OpenedGroup> 
     rules: init.nodeRules,
     signatures,
   }
-  // Both are on here, because the thread of the node has already checked the switches for these methods.
+  // The debug and txpool methods are always on here, because the thread of the node has already checked their settings.
   const ethereum = { hasDebug: true, hasTxpool: true }
   return {
     group,
