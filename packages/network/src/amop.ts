@@ -97,7 +97,7 @@ export class P2pAmop implements Amop {
   }
 
   onRequest(frame: P2pFrame, session: Session): void {
-    // C++ nodes send the failure of all their applications as a request instead of an answer.
+    // A request may really be an answer: when all its applications have failed, a C++ node sends that answer as a request.
     if (isAnswer(frame.payload) && session.settle(frame)) return
     if (frame.packetType === AmopPacket.multicast) this.#local?.deliverAll(frame.payload)
     else if (frame.packetType === AmopPacket.unicast) void this.#deliver(frame, session)
@@ -128,7 +128,8 @@ export class P2pAmop implements Amop {
       return (await target.request(request, UNICAST_TIMEOUT_MS)).payload
     } catch (error) {
       if (!isBcosError(error)) throw error
-      // Two nodes that dial each other have two sessions for a short time. One of them is closed.
+      // Retries on the peer's other session, if there is one. Two nodes that dial each other have two sessions for a short time, and one of
+      // them is then closed.
       const other = this.#parts.sessionOf(target.peer.nodeId)
       if (other !== undefined && other !== target) return this.#ask(other, frame)
       this.#parts.log.info('AMOP unicast failed, trying the next subscriber', {

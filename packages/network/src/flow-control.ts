@@ -4,7 +4,7 @@
  */
 import { type Clock, type RateLimiter, TokenBucket } from '@bcos-ts/common/internal'
 
-/** Maximum number of unused bytes of a bandwidth limit. */
+/** The most bytes that a bandwidth limit saves up while it is not used, which is the size of its token bucket. */
 const BANDWIDTH_STORED_MAX = 5_242_880
 
 /** The limits of a node or of a group; `undefined` for none. */

@@ -5,7 +5,7 @@
 import { fromUtf8, utf8 } from '@bcos-ts/common/internal'
 
 const NEEDS_VERIFICATION = '#!$TopicNeedVerify_'
-/** The channel on which the subscriber of a private topic answers challenges. The group is that topic. */
+/** Matches the channel on which the subscriber of a private topic answers challenges. The capture group is that topic. */
 const CHALLENGE_CHANNEL = /^#!\$VerifyChannel_(.*)_[0-9a-f]{32}$/s
 const SEPARATOR = '\t'
 const SEQ_MAX = 0xffff_ffff

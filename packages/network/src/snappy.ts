@@ -78,7 +78,7 @@ class Compression {
         continue
       }
       const end = this.#endOfMatch(at + WORD, offset)
-      // A long step can have passed the beginning of the match.
+      // Extends the match backwards, because a long step of the search can have passed its beginning.
       while (at > written && at > offset && input[at - 1] === input[at - 1 - offset]) at -= 1
       this.#literal(written, at)
       this.#copy(offset, end - at)

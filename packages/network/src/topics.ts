@@ -30,7 +30,7 @@ interface Neighbour {
   isAsking: boolean
   /** Private topics whose verification was requested since the last own heartbeat. */
   readonly challenged: Set<string>
-  /** The list in which this node has looked for challenges since its last heartbeat. */
+  /** The neighbour's topic list that this node has already searched for challenges since its own last heartbeat. */
   searched?: PeerTopics | undefined
 }
 

@@ -97,7 +97,8 @@ export function guardedTransport(init: GuardInit): Transport {
       unanswered.delete(connection)
       const isSelf = nodeId === tls.self.nodeId
       if (isSelf && callsOfItself === callsBefore) fail(address, SAME_IDENTITY, true)
-      // The other side also closes a second connection, and the dialer must learn whose address this is.
+      // A missing answer is no failure if the peer is connected already, because it closes a second connection. The dialer must still learn
+      // whose address this is.
       if (!hasAnswered && !isSelf && !init.isConnected(nodeId)) {
         fail(address, NO_ANSWER, true)
       }
@@ -172,7 +173,7 @@ function firstAnswer(connection: Connection): Promise<{ held: Connection; hasAns
   return new Promise((resolve) => {
     const early: ((handler: ConnectionHandler) => void)[] = []
     let reader: ConnectionHandler | undefined
-    // The host announces the connection after `open`, and no message may come before that.
+    // Early data are passed on in a microtask, because the host announces the connection after `open`, and no message may come before that.
     const held = withOpen(connection, (handler) =>
       queueMicrotask(() => {
         reader = handler

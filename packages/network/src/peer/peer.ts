@@ -134,7 +134,10 @@ class RunningPeer {
   /** Limits the rate of reports about refused connections, because strangers can cause refusals with ever new reasons. */
   readonly #refusals: TokenBucket
   readonly #clock: Clock
-  /** Addresses whose failures a call of `connect` throws. `isKept`: the address stays after such a failure. */
+  /**
+   * The addresses for which calls of `connect` are waiting, and will throw any failure. `isKept`: the address is still dialled after such a
+   * failure.
+   */
   readonly #connecting = new Map<string, { count: number; isKept: boolean }>()
   /** Peers for which a message was refused, until the sender shows with `drain` that it has noticed. */
   readonly #overflowing = new Set<NodeId>()
@@ -168,7 +171,8 @@ class RunningPeer {
         transport,
         peers: peers.map((address) => textArgument(address, 'each of peers')),
         isCompressing: false,
-        // `send` refuses earlier, so that a burst does not close the connection.
+        // The host's limit closes the connection, so it is above the limit at which `send` refuses messages. A burst then does not close
+        // the connection.
         sendQueueBytesMax: this.#queueBytesMax + 2 * FRAME_BYTES_MAX,
       },
       {
@@ -195,8 +199,8 @@ class RunningPeer {
   }
 
   /**
-   * Waits until the queue for a peer is empty. Throws without a connection, or a loop of `send` and `drain` would never let the connection
-   * return.
+   * Waits until the queue for a peer is empty. Throws without a connection, because a loop of `send` and `drain` would otherwise spin, and
+   * keep the event loop from reconnecting.
    */
   async drain(nodeId: NodeId): Promise<void> {
     this.#overflowing.delete(nodeId)

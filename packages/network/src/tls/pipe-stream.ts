@@ -17,7 +17,7 @@ export function streamOf(pipe: BytePipe): Duplex {
     },
   })
   stream.on('error', () => {})
-  // Waits, so that the owner of the pipe can close it first, with the reason of TLS.
+  // Closes the pipe only in a later turn, so that its owner can close it first, with the reason that TLS has given.
   stream.on('close', () => setImmediate(() => pipe.close('TLS has ended')))
   pipe.open({
     onData(piece) {

@@ -3,18 +3,18 @@ import type { Session } from '../session.ts'
 import { costOf, encodeSegment, PacketType, type Segment, WINDOW_BYTES } from './messages.ts'
 
 /**
- * Maximum size of one sender's segments in the queue of a session. It is more than a window, because of receipts, and because sockets
- * report late what they have sent.
+ * Maximum size of one sender's segments in the queue of a session. It is more than a tunnel's window, because the queue also holds
+ * receipts, and because sockets report sent bytes late.
  */
 const BACKLOG_BYTES_MAX = 4 * WINDOW_BYTES
 
-/** What one sender has in the queue of a session. `end` is a position in its stream. */
+/** What one sender has in the queue of a session. `end` is the position in the session's outgoing stream at which a segment ends. */
 interface Backlog {
   cost: number
   readonly segments: { readonly end: number; readonly cost: number }[]
 }
 
-/** Passes on the segments of other nodes. It knows no tunnels, only how much of each sender waits. */
+/** Forwards the segments of other nodes' tunnels. It keeps no state about tunnels, only how many bytes of each sender are queued. */
 export class Relay {
   readonly #backlogs = new WeakMap<Session, Map<NodeId, Backlog>>()
 
