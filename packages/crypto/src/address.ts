@@ -9,7 +9,8 @@ export const ADDRESS_BYTES = 20
 /** Last 20 bytes of the suite hash of X || Y (protocol/cryptography §5). */
 export function addressOf(hash: HashFunction, publicKey: Uint8Array): Uint8Array {
   publicKey = bytesArgument(publicKey, 'publicKey')
-  // A chain takes any 128 characters as a node id. With `0x` they are 63 bytes, and its blocks must still execute.
+  // A key of 63 bytes is accepted too. A chain takes any 128 characters as a node id, and one that begins with `0x` has only 63 bytes. The
+  // blocks of such a chain must still execute.
   const key = publicKey.length === 63 ? publicKey : publicKeyArgument(publicKey)
   return hash(key).slice(32 - ADDRESS_BYTES)
 }

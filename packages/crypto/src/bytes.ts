@@ -3,12 +3,13 @@
  * @module
  */
 
-/** Before TypeScript 5.7, `Uint8Array` has no type argument, so only the first of these two constructors takes one. */
+/** Two constructors, from which `Bytes` is derived. Before TypeScript 5.7, `Uint8Array` has no type argument, so only the first takes one. */
 declare const _constructors: (new <_TMemory>() => Uint8Array) & Uint8ArrayConstructor
 
 /**
- * A `Uint8Array` whose memory is no `SharedArrayBuffer`. From TypeScript 5.7 on, this is `Uint8Array<any>`: `Blob`, `fetch`
- * and WebCrypto take it, and a variable that starts with it takes any other `Uint8Array`. Older compilers read `Uint8Array`.
+ * A `Uint8Array` whose memory is not a `SharedArrayBuffer`. From TypeScript 5.7 on, this is `Uint8Array<any>`: `Blob`, `fetch` and
+ * WebCrypto accept it, and a variable that is initialised with it can be assigned any other `Uint8Array`. Older compilers read
+ * `Uint8Array`.
  */
 // oxlint-disable-next-line typescript/no-explicit-any
 export type Bytes = InstanceType<typeof _constructors<any>>

@@ -142,7 +142,7 @@ function challenge({ form, publicKey, alpha, gamma }: Transcript, u: Point, v: P
   return hashToScalar(concatBytes(statement(form, publicKey, alpha), separator, ...points))
 }
 
-/** Public key of a secret text: of a sealer, the 64 lower-case digits of its node key. */
+/** The public key for a secret text. A sealer's secret is its node key, as 64 lower-case hexadecimal digits. */
 export function vrfPublicKey(secret: string): string {
   return toHex(
     ristretto255.Point.BASE.multiply(hashToScalar(utf8(textArgument(secret, 'secret')))).toBytes(),
@@ -171,7 +171,8 @@ export function vrfProve(secret: string, alpha: string, options: VrfProveOptions
   const publicKey = vrfPublicKey(secret)
   const h = hashToPoint(statement(form, publicKey, alpha))
   const gamma = toHex(h.multiply(x).toBytes())
-  // The nonce is reduced from twice the length of the order, so it has no bias. Zero would give the key away, and never comes.
+  // The nonce is reduced from 64 random bytes, twice the length of the order, so it has no bias. A nonce of zero would reveal the key. It
+  // practically never occurs, and is replaced by 1.
   const k = fromLittleEndian(bytesArgument(random.bytes(64), 'the result of random', 64)) % n || 1n
   const u = ristretto255.Point.BASE.multiply(k)
   const c = challenge({ form, publicKey, alpha, gamma }, u, h.multiply(k))

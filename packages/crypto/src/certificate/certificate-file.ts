@@ -65,7 +65,7 @@ function contentsOf(bytes: Uint8Array): readonly Uint8Array[] {
     const what = label.endsWith('REQUEST') ? 'a request that an authority must sign' : `a ${label}`
     throw new InvalidPemError(`no certificate found, but ${what}`)
   }
-  // OpenSSL appends its own settings to a trusted certificate.
+  // Of a trusted certificate only the first element is taken, because OpenSSL appends its own settings to it.
   return found.map(({ label, der: content }) =>
     label.startsWith('TRUSTED') ? new DerReader(content, 'certificate').element().whole : content,
   )
@@ -136,7 +136,10 @@ function keyLabelOf(der: Uint8Array): string | undefined {
   return tag === TAG.integer ? 'RSA PRIVATE KEY' : 'EC PRIVATE KEY'
 }
 
-/** Rewrites a PEM text for OpenSSL, which reads no indented block, and takes the first certificate beside a key for that of the key. */
+/**
+ * Rewrites a PEM text for OpenSSL: without indentation, which OpenSSL cannot read, and with the leaf first, because OpenSSL takes the first
+ * certificate as the one that belongs to the key.
+ */
 function tidied(text: string): string {
   const blocks = decodePem(text)
   if (blocks.some(({ headers }) => headers.size > 0)) return text

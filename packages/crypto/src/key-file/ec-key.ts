@@ -140,7 +140,7 @@ export function decodePkcs8(bytes: Uint8Array): EcKeyPair {
   return decodeSec1(body.octets(), curve)
 }
 
-/** Reads PKCS#8 or SEC 1. Programs put each under the label of the other. */
+/** Reads PKCS#8 or SEC 1, and tells them apart by their content, because programs write each under the PEM label of the other. */
 export function decodePrivateKey(bytes: Uint8Array): EcKeyPair {
   const body = new DerReader(bytes, 'private key').sequence()
   body.count()

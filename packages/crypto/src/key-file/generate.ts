@@ -4,7 +4,7 @@ import type { Curve } from '../curve.ts'
 import { InvalidKeyError, isCryptoError } from '../errors.ts'
 import { type EcKeyPair, ecKeyPair } from './ec-key.ts'
 
-/** Maximum number of random draws for one key. A second draw is needed once in 256 times, so a source that fails this often is broken. */
+/** Maximum number of random draws for one key. Only about one draw in 256 is unusable, so a source that reaches this limit is broken. */
 const DRAWS_MAX = 256
 
 /**

@@ -9,8 +9,8 @@ import { isCryptoError } from '../errors.ts'
 type Wanted = 'public' | 'private'
 
 /**
- * The kinds of PEM blocks that are given in place of a key: the end of the label, what the block holds, and the way to each kind of key.
- * The first match counts.
+ * The kinds of PEM blocks that users pass by mistake in place of a key: a pattern for the label, what the block holds, and advice on how to
+ * get each kind of key from it. The first match counts.
  */
 const KINDS: readonly (readonly [RegExp, string, Partial<Record<Wanted, string>>])[] = [
   [

@@ -105,7 +105,7 @@ function readLegacy(block: PemBlock, password: string | undefined): EcKeyPair {
   try {
     return decodePrivateKey(der)
   } catch (error) {
-    // One wrong password in 256 gives valid padding.
+    // Invalid DER means a wrong password: one wrong password in 256 gives valid padding, and so passes the decryption.
     if (isCryptoError(error, 'CRYPTO_INVALID_DER')) throw new WrongPasswordError(what)
     throw error
   }

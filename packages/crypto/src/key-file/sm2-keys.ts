@@ -79,7 +79,7 @@ function bytesOfKey(key: Uint8Array | string, wanted: 'public' | 'private'): Uin
 
 function bytesOfText(text: string, wanted: 'public' | 'private'): Uint8Array {
   const digits = /^(?:0x)?([0-9a-f]+)$/i.exec(text.trim())?.[1]
-  // Java prints one number in sixteen with an odd count of digits.
+  // An odd count of digits is padded, because Java drops the leading zero that one number in sixteen has.
   if (digits !== undefined) return fromHex(digits.length % 2 === 0 ? digits : `0${digits}`)
   if (text.includes(PEM_START)) return bytesOfPem(text, wanted)
   try {

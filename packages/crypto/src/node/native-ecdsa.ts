@@ -39,8 +39,8 @@ export function loadBindings(): Bindings | undefined {
 }
 
 /**
- * Input and output buffers of a recovery. The engine moves a small array to separate memory before it passes it to
- * native code, which costs more than a copy into these buffers.
+ * Reused input and output buffers of a recovery. V8 moves each new small array out of its heap before native code sees it, which costs more
+ * than a copy into these buffers.
  */
 const memory = new Uint8Array(256)
 const signatureIn = memory.subarray(0, 64)

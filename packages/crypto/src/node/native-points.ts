@@ -58,7 +58,10 @@ export interface NativePoints {
   multiply(point: Uint8Array, secret: Uint8Array): Uint8Array
 }
 
-/** Only the key agreement of libsecp256k1 multiplies in constant time. This "hash" makes it return the whole point. */
+/**
+ * The hash function for `ecdh`, which returns the whole point instead of a hash. `ecdh` is used to multiply, because it is the only
+ * function of libsecp256k1 that does so in constant time.
+ */
 const hashfn = (x: Uint8Array, y: Uint8Array): Uint8Array => concatBytes(Uint8Array.of(4), x, y)
 
 /** The point operations of libsecp256k1; `undefined` on platforms without its binary. */

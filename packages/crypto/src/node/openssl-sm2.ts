@@ -63,7 +63,7 @@ export function opensslSm2(): WithBytes<Sm2Engine> | undefined {
   function signerOf(keys: Sm2KeyPair): Prepared {
     const { secretKey, publicKey } = keys
     const kept = signers.get(secretKey)
-    // The caller may have put another key into the same memory.
+    // The cached key is compared by content, because the caller may have written another key into the same array.
     if (kept && equalBytes(kept.secretKey, secretKey) && equalBytes(kept.publicKey, publicKey))
       return kept
     const prepared = { ...prepareSecret(keys), ...copyOfKeys(keys) }

@@ -25,7 +25,7 @@ export function wasmSigningEcdsa(): EcdsaEngine {
       whole[64] = recoveryId
       return whole
     },
-    // Suites recover with a faster engine.
+    // Portable code is enough here, because suites recover with another, faster engine.
     recover: (signature, digest) => portableEcdsa.recover(signature, digest),
   }
 }

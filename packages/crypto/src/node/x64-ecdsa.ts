@@ -64,7 +64,8 @@ function buffersOf(
 export function x64Ecdsa(addon: Addon | undefined = loadAddon()): X64Ecdsa | undefined {
   if (addon === undefined) return undefined
   const random = new Uint8Array(RANDOM_BYTES * TOGETHER)
-  // Node.js moves each new small array out of its heap before native code sees it. A copy is cheaper.
+  // Reused buffers for single calls. A copy through them is cheaper than passing new small arrays, which Node.js moves out of its heap
+  // before native code sees them.
   const one = { valid: new Uint8Array(1), digest: new Uint8Array(32), key: new Uint8Array(64) }
   return {
     engine: 'x64 (native)',

@@ -21,7 +21,8 @@ export function withNativeHash(
   name = 'x64 (native)',
 ): HashEngine | undefined {
   if (native === undefined) return undefined
-  // Node.js moves each new small array out of its heap before native code sees it. A copy is cheaper.
+  // Reused buffers for single calls. A copy through them is cheaper than passing new small arrays, which Node.js moves out of its heap
+  // before native code sees them.
   const one = { length: new Uint32Array(1), digest: new Uint8Array(32) }
   const engine: Required<HashEngine> = {
     engine: `${short.engine}, ${name} from ${SHORT_BYTES} bytes`,

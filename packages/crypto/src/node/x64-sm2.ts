@@ -21,8 +21,8 @@ export function x64Sm2(
   addon: Addon | undefined = loadAddon(),
 ): Sm2Verifier | undefined {
   if (addon === undefined) return undefined
-  // The system provides the pages of this memory when keys begin to use them. No other thread gets it, but V8 would count
-  // all of a plain buffer as used, and start full collections for it.
+  // A `SharedArrayBuffer`, although no other thread gets it. The system provides its pages only when keys begin to use them, but V8 would
+  // count all of a plain buffer as used, and start full garbage collections for it.
   const tables = new BigUint64Array(new SharedArrayBuffer(addon.sm2TablesBytes))
   const identities = new Uint8Array(IDENTITY_BYTES * CHUNK)
   for (let i = 0; i < CHUNK; i++) identities.set(Z_HEAD, IDENTITY_BYTES * i)

@@ -90,7 +90,7 @@ export class Cryptoki {
     const module = MODULES.get(path) ?? new Cryptoki(path, loadKoffi(path))
     MODULES.set(path, module)
     const code = module.callNow('C_Initialize', SETTINGS)
-    // Another signer of this process may use the same module.
+    // An initialised module is no error, because another signer of this process may use the same module.
     if (code !== ReturnCode.ok && code !== ReturnCode.alreadyInitialized) {
       module.fail('C_Initialize', code)
     }

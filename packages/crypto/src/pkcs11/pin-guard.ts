@@ -12,7 +12,10 @@ import { WrongPinError } from '../errors.ts'
 import { meaningOf, ReturnCode } from './return-codes.ts'
 import type { TokenSession } from './session.ts'
 
-/** The record of a refusal that the flags of the token show. They are cleared by a new PIN, and by any login. */
+/**
+ * The content of the record of a refused PIN, if the token's own flags show that refusal too. The token clears those flags when it gets a
+ * new PIN, and at any login.
+ */
 const FLAGGED = 'flagged\n'
 
 /** The refused PINs that this process has recorded, by the names of their records, in case no folder is writable. */

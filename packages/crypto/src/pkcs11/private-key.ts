@@ -42,7 +42,7 @@ export function tokenKeyOf(text: string): EcKeyPair | undefined {
 /** The 32 bytes of ECDH with a public key X || Y. Hash them before use. Throws `CRYPTO_INVALID_KEY` and `CRYPTO_KEY_MODULE`. */
 export function sharedSecretOf(keys: EcKeyPair, publicKey: Uint8Array): Uint8Array {
   const encoded = Uint8Array.of(4, ...publicKeyArgument(publicKey))
-  // A token may not check the point, and one of another curve would reveal a part of the key.
+  // The point is checked here, because a token may not do so. A point of another curve would reveal a part of the secret key.
   const checked = readPoint(keys.curve, encoded)
   if (keys.token !== undefined) return keys.token.derive(checked)
   const point = pointsOf(keys.curve).fromBytes(encoded)

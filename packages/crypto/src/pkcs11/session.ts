@@ -114,8 +114,8 @@ export class TokenSession {
   }
 
   /**
-   * Creates a key pair that only signs, and whose secret key never leaves the token in the clear. The backup of an HSM wraps its keys,
-   * so the new key can be wrapped if the `model` can, and under the same condition. A repeated call creates no second one.
+   * Creates a key pair that only signs, and whose secret key never leaves the token in the clear. An HSM backs keys up by wrapping them, so
+   * the new key gets the same attributes for wrapping as the key `model`. A repeated call creates no second key pair.
    */
   generate(name: KeyName, curve: Curve, model: KeyName): void {
     if (this.#find('private', name).length > 0) return

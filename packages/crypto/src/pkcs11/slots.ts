@@ -32,8 +32,8 @@ export interface Token {
 }
 
 /**
- * Finds a token by its label and attributes, or throws `CRYPTO_KEY_NOT_FOUND`. Without a label only one token may match, because a wrong
- * PIN can lock another.
+ * Finds a token by its label and attributes, or throws `CRYPTO_KEY_NOT_FOUND`. Without a label only one token may match, because trying the
+ * PIN on the wrong token could lock that token.
  */
 export function findToken(
   module: Cryptoki,

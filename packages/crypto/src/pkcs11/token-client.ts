@@ -32,7 +32,7 @@ export function callToken(
   const mailbox = new SharedArrayBuffer(MAILBOX_BYTES)
   const env =
     call.operation === 'open' || call.operation === 'generate' ? { ...process.env } : undefined
-  // A channel that stayed open would collect the requests of other threads.
+  // The channel is opened for each request, because one that stayed open would collect the requests of other threads.
   const channel = openChannel(relay)
   // oxlint-disable-next-line unicorn/require-post-message-target-origin -- a thread, not a window
   channel.postMessage({ ...request, env, mailbox } satisfies RelayRequest)
@@ -79,7 +79,7 @@ function startRelay(module: string): number | undefined {
   if (thread.begin('listen', id).wait(START_MS) === undefined)
     throw new KeyModuleError(module, 'the thread for its calls did not start')
   Atomics.store(state.id, 0, id)
-  // A process that hangs in its module does not notice that its parent has ended.
+  // Ends the processes of the modules at exit, because one that hangs in its module does not notice that its parent has ended.
   process.once('exit', () => state.pids.forEach(([pid = 0]) => endProcess(pid)))
   return id
 }

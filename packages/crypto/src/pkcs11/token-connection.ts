@@ -61,7 +61,8 @@ class TokenConnection {
 
   run(call: TokenCall): Uint8Array {
     const { operation } = call
-    // A stale handle may by now be that of another key, which only a signature would reveal.
+    // Other operations start with a new session. An old handle may by now refer to another key, which only the check of a signature would
+    // reveal.
     if (operation !== 'sign' && operation !== 'open') this.#disconnect()
     if (operation === 'close') return new Uint8Array()
     try {
@@ -99,7 +100,7 @@ class TokenConnection {
   }
 
   #restartModule(): void {
-    // The module may give the handles of these sessions to new ones.
+    // Forgets all sessions with this module, because it may give their handles to new sessions after the restart.
     for (const other of CONNECTIONS.values())
       if (other.#place.module === this.#place.module) other.#open = undefined
     Cryptoki.finalize(this.#place.module)

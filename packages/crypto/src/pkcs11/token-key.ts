@@ -68,7 +68,7 @@ export class TokenKey {
 
   /** Encrypts blocks in the token, with the ECDH secret of this key and a public key. Throws `CRYPTO_KEY_MODULE`. */
   deriveAndEncrypt(publicKey: Uint8Array, blocks: Uint8Array): Uint8Array {
-    // A token may not check the point, and one of another curve would reveal a part of the key.
+    // The point is checked here, because a token may not do so. A point of another curve would reveal a part of the secret key.
     const input = readPoint(this.curve, Uint8Array.of(4, ...publicKeyArgument(publicKey)))
     return this.#use({ operation: 'derive', input, blocks: bytesArgument(blocks, 'blocks') })
   }
@@ -85,7 +85,7 @@ export class TokenKey {
     try {
       this.#call({ operation: 'close', input: NOTHING }, CLOSE_MS)
     } catch (error) {
-      // The session with a silent token ends with the process of its module.
+      // A token that does not answer is no error here: its session ends with the process of its module.
       if (!isBcosError(error)) throw error
     }
   }
@@ -101,7 +101,7 @@ export class TokenKey {
 
   #call(work: Work, deadlineMs = this.#deadlineMs ?? DEADLINE_MS): Uint8Array {
     const pin = process.env['BCOS_TS_PIN']
-    // A view would be sent with the whole of its buffer.
+    // The input is copied, because a view would be sent with the whole of its buffer.
     const input = Uint8Array.from(work.input)
     const call = { ...work, input, address: this.address, publicKey: this.#publicKey, pin }
     const isServing = this.#deadlineMs !== undefined

@@ -40,7 +40,7 @@ interface Job {
 export class TokenQueue {
   readonly #init: TokenQueueInit
   readonly #waiting = new Set<Job>()
-  /** The public key of each address, as the answer that a thread which opens the key later gets, whatever the state of the token. */
+  /** The answer with the public key of each address. A thread that opens the key later gets this answer, whatever the state of the token. */
   readonly #publicKeys = new Map<string, TokenAnswer>()
   /** By address: the last failure of a key that has not signed in time since. */
   readonly #failures = new Map<string, TokenAnswer>()

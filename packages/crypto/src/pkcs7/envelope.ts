@@ -96,7 +96,7 @@ export function sealEnvelope(content: Uint8Array, options: SealEnvelopeOptions):
   const usualVersion = oids === 'national' ? 1 : 0
   const version = der.integer(hasKeyIds ? 2 : usualVersion)
   const encryption = { format, hasPrefix: !isCfca, random, multiplier }
-  // One draw of 32 bytes keeps the key out of the pool that serves short draws.
+  // Key and IV are drawn together. Shorter draws are served from a pool of random bytes, in which the key must not lie.
   const drawn = random.bytes(2 * KEY_BYTES)
   const [key, iv] = [drawn.subarray(0, KEY_BYTES), drawn.subarray(KEY_BYTES)]
   const recipientInfos = recipients.map((one) =>
@@ -139,7 +139,8 @@ export function openEnvelope(envelope: Uint8Array | string, options: OpenEnvelop
 
   const key = unlessRefused(() => decryptSm2(encryptedKey, secretKey, engines.multiplier))
   const isKey = key?.length === KEY_BYTES
-  // The content is decrypted without a key too, so that both failures take about the same time.
+  // If the key could not be decrypted, the content is decrypted with zeros, so that a wrong key and wrong content fail after about the same
+  // time.
   const used = isKey ? key : new Uint8Array(KEY_BYTES)
   const content = unlessRefused(() =>
     iv ? engines.sm4Cbc.decrypt(used, iv, cipherText) : engines.sm4Ecb.decrypt(used, cipherText),

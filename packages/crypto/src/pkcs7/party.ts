@@ -85,7 +85,7 @@ export function readIdentifier(reader: DerReader): CertificateFinder {
     return (certificates) => certificates.find((one) => equalBytes(writeIdentifier(one), whole))
   }
   const { content } = reader.element()
-  // The extension is compared in DER, so that a damaged one in an unused certificate stops nothing.
+  // The extension is compared as DER, without decoding it, so that a damaged one in an unused certificate causes no error.
   const stated = der.octetString(content)
   const statesIt = ({ extensions }: Certificate): boolean =>
     extensions.some(

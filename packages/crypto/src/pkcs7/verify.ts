@@ -220,6 +220,7 @@ function signedBytesOf(
 ): Uint8Array | undefined {
   if (attributes !== undefined)
     return equalBytes(attributes.digest, digest()) ? attributes.signed : undefined
-  // Anybody can move the attributes of a genuine message into the place of its content. The signature stays valid.
+  // Content in the form of signed attributes is refused. Anybody could move the attributes of a genuine message into the place of its
+  // content, and the signature would stay valid.
   return areSignedAttributes(content) ? undefined : content
 }

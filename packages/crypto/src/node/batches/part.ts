@@ -22,7 +22,8 @@ export interface BatchWorker {
 
 /** Minimum sizes of a part. Each part costs the calling thread two messages. */
 const SMALLEST_PARTS: Readonly<Record<SuiteName, Readonly<Record<Operation, number>>>> = {
-  // A client's batch of 50 stays whole. Joint verification is cheaper per signature in larger groups.
+  // These sizes keep a client's batch of 50 in one part. Parts for `verify` are larger, because joint verification is cheaper per signature
+  // in larger groups.
   standard: { recover: 64, verify: 256 },
   guomi: { recover: 64, verify: 64 },
 }

@@ -1,6 +1,9 @@
 /** The slowdown up to which threads are worthwhile: a signature may take this many times as long on them as on the calling thread. */
 const PAYS_BELOW = 3
-/** Delay of threads that is ignored, ms: a full collection or a compaction can occupy the cores for that long. Fast batches make up for it. */
+/**
+ * How long the threads may be late before they count as too slow, ms. A full garbage collection or a database compaction can occupy the
+ * cores for that long. Fast batches make up for the delay.
+ */
 const GRACE_MS = 100
 /** Pause after a batch that was not worthwhile. Doubles every time. */
 const REST_FIRST_MS = 1000

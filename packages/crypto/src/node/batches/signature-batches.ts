@@ -24,7 +24,10 @@ import { type Operation, Sharing } from './sharing.ts'
 const THREADS_MAX = 8
 /** Minimum size of a batch for other threads. For fewer signatures, waking a thread costs more than it saves. */
 const SMALLEST_SHARED = 8
-/** Number of cores from which the other threads get everything but single signatures, because the calling thread then limits a node. */
+/**
+ * From this number of cores on, the other threads get all work except single signatures, because the calling thread is then the bottleneck
+ * of a node.
+ */
 const PIPELINE_CORES = 4
 
 /** Options for the threads that share the verification of many signatures. */
@@ -162,7 +165,7 @@ class ThreadedBatches implements SignatureBatches {
     // The thread has failed or ended.
     if (result === undefined) return computePart(part, this.#suite)
     const operation = operationOf(part)
-    // Invalid signatures take longer. That does not mean that the cores are busy.
+    // A part with invalid signatures is not measured. It takes longer, which would be mistaken for busy cores.
     const isTypical = operation === 'recover' || !result.valid.includes(0)
     // Parts that were queued before a pause must not extend it.
     if (isTypical && this.#sharing?.isOn === true)
