@@ -56,7 +56,7 @@ describe.each([true, false])('the money of an open order, public: %s', (isPublic
     await write(bank, 'pay', { ...money, amount: '12', to: 'bank' })
   })
 
-  it('is not in the way of many transfers that use the stock up', async () => {
+  it('is not in the way of many transfers that use the stock up', { tags: 'long' }, async () => {
     const asset = await all.linkedAsset(40, { isPublic })
     const ids = await Promise.all(Array.from({ length: 22 }, () => all.order(asset, 2)))
     const ended = await Promise.all(ids.map((id) => all.end(id)))

@@ -446,7 +446,7 @@ describe.skipIf(reason !== undefined)(`business in a browser${note}`, () => {
     })
   }
 
-  describe('a month without a terminal, in English', { tags: 'essential' }, () => {
+  describe('a month without a terminal, in English', { tags: 'long' }, () => {
     testMonth('en')
   })
   describe('a month without a terminal, in Chinese', { tags: 'long' }, () => {
