@@ -32,14 +32,14 @@ const CLOCK = '6000355b8015601057600190036003565b4260005260206000f3'
 /** The parts of the example. Its contract takes long enough for lanes, and says on which thread it has run. */
 const MODULE = `
 import { writeFileSync } from 'node:fs'
-import { isMainThread } from 'node:worker_threads'
 import { defineParts } from '@bcos-ts/node/parts'
 import parts from './example/parts.js'
 
 const [counter] = parts.contracts
 const [add] = counter.functions
 const run = (call, args) => {
-  if (!isMainThread) writeFileSync('ran-on-a-thread', '')
+  // An imported isMainThread would be a constant of the contract, and give it another fingerprint on a group's thread.
+  if (!process.getBuiltinModule('node:worker_threads').isMainThread) writeFileSync('ran-on-a-thread', '')
   // Lanes start for processor time, so a sleep would not do.
   const start = process.cpuUsage()
   for (let used = { user: 0, system: 0 }; used.user + used.system < 3000; ) used = process.cpuUsage(start)
