@@ -41,7 +41,7 @@ it('has the file and the heading of every link', () => {
     if (!existsSync(join(DIST, file))) return true
     return anchor !== undefined && !read(file).includes(` id="${anchor}"`)
   })
-  expect(links).toContain('/files/scripts/rules/tidy.test.ts.txt')
+  expect(links).toContain('/files/scripts/rules/imports.test.ts.txt')
   expect(links).toContain('/reference/errors/the-chain-on-disk.html#storage_lease_lost')
   expect(broken).toEqual([])
 })
