@@ -18,7 +18,7 @@ const isThere =
   existsSync(NODE) && existsSync(LIBRARIES) && spawnSync('qemu-aarch64', ['-version']).status === 0
 const note = isThere
   ? ''
-  : ' (skipped: needs qemu-user, libstdc++6-arm64-cross and BCOS_TS_ARM64_NODE; .ci/run provides them)'
+  : ' (skipped: needs qemu-user, libstdc++6-arm64-cross, libatomic1-arm64-cross and BCOS_TS_ARM64_NODE; .ci/run provides them)'
 
 const urlOf = (name: string, path: string): string => JSON.stringify(fileOf(name, path).href)
 
