@@ -1261,13 +1261,13 @@ importers:
       '@bcos-ts/protocol':
         specifier: workspace:^
         version: link:../protocol
-      fast-check:
-        specifier: 'catalog:'
-        version: 5.0.1
     devDependencies:
       '@types/node':
         specifier: 'catalog:'
         version: 26.6.12
+      fast-check:
+        specifier: 'catalog:'
+        version: 5.0.1
       vitest:
         specifier: 'catalog:'
         version: 5.1.2(@opentelemetry/api@1.10.0)(@types/node@26.6.12)(vite@8.4.6(@types/node@26.6.12)(esbuild@0.28.2)(jiti@2.7.0)(tsx@4.23.18)(yaml@2.9.1))

@@ -8,6 +8,7 @@ import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { promisify } from 'node:util'
 import ts from 'typescript'
+import { folderOf } from '../package-folders.mjs'
 import { publicModules } from './modules.ts'
 
 const ROOT = join(import.meta.dirname, '..', '..')
@@ -15,11 +16,13 @@ const modules = publicModules()
 const names = [...new Set(modules.map(({ packageName }) => packageName))]
 const { packageManager } = JSON.parse(readFileSync(join(ROOT, 'package.json'), 'utf8'))
 
-/** What a user installs to check types and to run the compliance suites. */
+/** What a user installs to check types, to run the compliance suites and to draw random chain data. */
 const TOOLS = Object.fromEntries(
-  ['@types/node', 'vitest'].map((name) => [
+  ['@types/node', 'vitest', 'fast-check'].map((name) => [
     name,
-    JSON.parse(readFileSync(join(ROOT, 'node_modules', name, 'package.json'), 'utf8')).version,
+    JSON.parse(
+      readFileSync(join(folderOf('testing'), 'node_modules', name, 'package.json'), 'utf8'),
+    ).version,
   ]),
 )
 

@@ -17,8 +17,7 @@
  */
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
-
-export const ROOT = join(import.meta.dirname, '..', '..', '..', '..')
+import { ROOT } from '@bcos-ts/fixtures/packages'
 
 const MARKS = [
   'not run:',

@@ -3,8 +3,8 @@ import { execFile } from 'node:child_process'
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { promisify } from 'node:util'
+import { ROOT } from '@bcos-ts/fixtures/packages'
 import { expect, it } from 'vitest'
-import { ROOT } from './blocks.ts'
 
 const EXAMPLES = join(ROOT, 'examples')
 

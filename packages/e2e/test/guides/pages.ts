@@ -1,8 +1,7 @@
 /** Which test runs which page. */
 import { existsSync, readdirSync } from 'node:fs'
 import { join } from 'node:path'
-import { PACKAGE_NAMES, pathOf } from '@bcos-ts/fixtures/packages'
-import { ROOT } from './blocks.ts'
+import { PACKAGE_NAMES, pathOf, ROOT } from '@bcos-ts/fixtures/packages'
 
 export const guide = (name: string): string => `docs/guides/${name}.md`
 

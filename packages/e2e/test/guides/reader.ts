@@ -1,12 +1,13 @@
 /** Follows a page as its reader does: in order, in an empty project. */
 import { mkdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
+import { ROOT } from '@bcos-ts/fixtures/packages'
 import { transformWithOxc } from 'vite'
 import type { TestContext } from 'vitest'
 import { importFromBundle } from '../support/bundle/imports.ts'
 import { COMMAND } from '../support/chain-kit.ts'
 import { localAddresses, withDefaults } from './addresses.ts'
-import { type Block, commandsOf, isLeftOut, PROMPT, ROOT } from './blocks.ts'
+import { type Block, commandsOf, isLeftOut, PROMPT } from './blocks.ts'
 import { type Job, Shell } from './shell.ts'
 import { StatedOutput } from './stated-output.ts'
 

@@ -3,10 +3,11 @@
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { until } from '@bcos-ts/common/internal/testing'
+import { ROOT } from '@bcos-ts/fixtures/packages'
 import { buildEarlierRelease, hasEarlierRelease } from '@bcos-ts/fixtures/releases/earlier-release'
 import { describe, expect, it } from 'vitest'
 import { COMMAND } from '../support/chain-kit.ts'
-import { blocksIn, commandsOf, ROOT } from './blocks.ts'
+import { blocksIn, commandsOf } from './blocks.ts'
 import { GuideMembers, typistOf } from './guide-members.ts'
 import { Reader } from './reader.ts'
 

@@ -5,8 +5,9 @@
  */
 import { readdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { ROOT } from '@bcos-ts/fixtures/packages'
 import { afterAll, beforeAll, describe, it } from 'vitest'
-import { blocksOf, commandsOf, ROOT } from '../guides/blocks.ts'
+import { blocksOf, commandsOf } from '../guides/blocks.ts'
 import { guide, QUICK_GUIDES } from '../guides/pages.ts'
 import { Reader } from '../guides/reader.ts'
 import { Shell } from '../guides/shell.ts'
@@ -35,11 +36,9 @@ const [
 const [packOfGuide, createProject = []] = blocksFor(GETTING_STARTED)
 const [[installKoffi = ''] = []] = blocksFor(guide('keys-in-hardware'))
 
-/** npm 12 refuses git addresses and install scripts by default, and needs a newer Node.js than the project. */
-const INSTALL_NPM_12 = `npm install npm@12 node-${process.platform}-${process.arch}@24`
-/** npm looks for the settings of the machine beside the Node.js that runs it. */
+/** npm 12 refuses git addresses and install scripts by default. */
+const INSTALL_NPM_12 = 'npm install npm@12'
 const USE_NPM_12 = [
-  'export npm_config_globalconfig="$(npm config get globalconfig)"',
   'export PATH="$PWD/../npm-12/node_modules/.bin:$PATH"',
   'npm --version | grep -q ^12',
 ].join(' && ')
@@ -52,10 +51,12 @@ const YARN_4 = [
   'npm exec --yes --package @yarnpkg/cli-dist@4.19.0 -- yarn',
 ].join('\n')
 
+const WITH_PNPM = 'npm exec --yes --package pnpm@12.31.0 --'
+
 /** Versions of the package managers that the machine need not have. */
 const withVersions = (command: string): string =>
   command
-    .replace(/^pnpm/, 'npm exec --yes --package pnpm@12.31.0 -- pnpm')
+    .replace(/^pnpm/, `${WITH_PNPM} pnpm`)
     .replace(
       /yarn add/,
       'npm exec --yes --package yarn@1.22.22 -- $& --registry "$(npm config get registry)"',
@@ -133,11 +134,14 @@ describe('an empty project', { timeout: TIMEOUT_MS }, () => {
       const name = `inside/${manager}`
       await project(name)
       await run(name, 'mkdir vendor && cp -r ../../archives vendor')
-      if (manager !== 'npm') await run(name, 'node vendor/archives/set-resolutions.mjs')
+      const script = 'node vendor/archives/set-resolutions.mjs'
+      if (manager === 'pnpm') await run(name, `${WITH_PNPM} ${script} --pnpm`)
+      if (manager === 'yarn-4') await run(name, script)
+      const flags = manager === 'pnpm' ? `--allow-build='!secp256k1'` : ''
       const archives = ['sdk', 'protocol'].map(
         (one) => `@bcos-ts/${one}@file:vendor/archives/bcos-ts-${one}-${VERSION}.tgz`,
       )
-      await run(name, withVersions(`${manager} add ${archives.join(' ')}`))
+      await run(name, withVersions(`${manager} add ${flags} ${archives.join(' ')}`))
       test.expect(await run(name, IMPORT_SDK)).toBe('function\n')
       test.expect(await run(name, DUPLICATES)).toBe('')
     },
@@ -164,7 +168,7 @@ describe('an empty project', { timeout: TIMEOUT_MS }, () => {
   describe('with all archives', () => {
     beforeAll(async () => {
       await project('all')
-      await run('all', `${installKoffi} ../archives/*.tgz vitest@4 ${TYPESCRIPT_7}`)
+      await run('all', `${installKoffi} ../archives/*.tgz vitest@5 fast-check@5 ${TYPESCRIPT_7}`)
     }, TIMEOUT_MS)
 
     it('compiles an import of each entry with TypeScript 7, without `skipLibCheck`', async (test) => {

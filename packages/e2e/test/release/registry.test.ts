@@ -2,9 +2,9 @@
 /** Publishes all packages to a registry on loopback, with the command of the workflow, and uses them in empty folders. */
 import { cpSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { ROOT } from '@bcos-ts/fixtures/packages'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { installEachAlone, loadFailures, typeErrors } from '../../../../scripts/api/installed.ts'
-import { ROOT } from '../guides/blocks.ts'
 import { Shell } from '../guides/shell.ts'
 import { type LocalRegistry, startRegistry } from './local-registry.ts'
 import { untestedPackages } from './untested-packages.ts'
@@ -80,7 +80,9 @@ describe('a registry', { timeout: TIMEOUT_MS }, () => {
     const folder = join(shell.root, 'alone')
     mkdirSync(folder)
     writeFileSync(join(folder, '.npmrc'), `@bcos-ts:registry=${registry.url}\n`)
-    await installEachAlone(folder, () => version, { cacheDir: join(shell.root, 'pnpm-cache') })
+    // pnpm avoids releases that are as young as those of this test.
+    const settings = { cacheDir: join(shell.root, 'pnpm-cache'), minimumReleaseAge: 0 }
+    await installEachAlone(folder, () => version, settings)
     test.expect(await loadFailures(folder)).toBe('')
     test.expect(typeErrors(folder)).toEqual([])
   })

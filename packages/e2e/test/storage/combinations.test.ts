@@ -27,6 +27,7 @@ import {
   useDatabase,
   whyNoServer,
 } from '@bcos-ts/fixtures/node/use-database'
+import { ROOT } from '@bcos-ts/fixtures/packages'
 import { startNode, startQueryServer } from '@bcos-ts/node/internal'
 import { Client, generateAccount, httpTransport, Tables } from '@bcos-ts/sdk'
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest'
@@ -46,7 +47,6 @@ import {
   setupWith,
 } from './choices.ts'
 
-const ROOT = join(import.meta.dirname, '..', '..', '..', '..')
 const EXAMPLE = join(ROOT, 'examples', '04-own-node', 'dist', 'parts.js')
 const NO_SERVER = { port: 1, user: 'nobody', password: '' }
 

@@ -9,10 +9,9 @@ import {
 } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { promisify } from 'node:util'
-import { folderOf } from '@bcos-ts/fixtures/packages'
+import { folderOf, ROOT } from '@bcos-ts/fixtures/packages'
 
 const run = promisify(execFile)
-const ROOT = join(import.meta.dirname, '..', '..', '..', '..')
 const SCOPE = '@bcos-ts/'
 
 /**

@@ -140,7 +140,8 @@ const OWN_PACKAGES = /^.*(?=precompiled\/(?:src|dist)\/)/.exec(import.meta.url)?
 /** The start of a path below `OWN_PACKAGES` that leads to the code of a package. In a checkout, most packages lie in a group. */
 const CODE_OF_PACKAGE = /^(?:(?:apps|base|clients|node-parts)\/)?[^/]+\/(?:src|dist)\//
 
-function isOfPackage(file: string): boolean {
+/** Whether the file at this URL belongs to Node.js, to an installed package or to a package of bcos-ts. */
+export function isOfPackage(file: string): boolean {
   if (file === '' || file.startsWith('node:') || /[/\\]node_modules[/\\]/.test(file)) return true
   if (OWN_PACKAGES === undefined) return false
   return file.startsWith(OWN_PACKAGES) && CODE_OF_PACKAGE.test(file.slice(OWN_PACKAGES.length))

@@ -2,9 +2,9 @@ import { spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { existsSync, readFileSync, writeFileSync } from 'node:fs'
 import { delimiter, join } from 'node:path'
+import { ROOT } from '@bcos-ts/fixtures/packages'
 import { reservePorts } from '@bcos-ts/testing/servers'
 import { expect, onTestFinished } from 'vitest'
-import { ROOT } from '../../guides/blocks.ts'
 
 export const NGINX = [...(process.env['PATH'] ?? '').split(delimiter), '/usr/sbin']
   .map((folder) => join(folder, 'nginx'))

@@ -4,7 +4,8 @@
  */
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { type Block, blocksOf, commandsOf, ROOT } from '../../../guides/blocks.ts'
+import { ROOT } from '@bcos-ts/fixtures/packages'
+import { type Block, blocksOf, commandsOf } from '../../../guides/blocks.ts'
 import { StatedOutput } from '../../../guides/stated-output.ts'
 import { type Machine, SITE } from '../machine.ts'
 
