@@ -20,7 +20,7 @@ import {
 } from '@bcos-ts/fixtures/storage-mongodb/cluster'
 import { Client, httpTransport } from '@bcos-ts/sdk'
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest'
-import { COMMAND, startTestChain, type TestChain } from '../support/chain-kit.ts'
+import { COMMAND, setBlockInterval, startTestChain, type TestChain } from '../support/chain-kit.ts'
 import {
   account,
   allReach,
@@ -32,6 +32,8 @@ import {
 
 const DATABASE = 'node_group1'
 const ROWS = `${DATABASE}.rows`
+/** The interval that the limits of MongoDB recommend. With a shorter one, the other nodes outrun the first after an outage. */
+const BLOCK_MS = 500
 
 let cluster: Cluster
 let cables: readonly Cable[] = []
@@ -100,11 +102,14 @@ function whenLogged(text: string): () => Promise<void> {
   return () => until(`the log says "${text}"`, 120_000, () => count() > before)
 }
 
-/** Cuts the cable of the last router when the node sends a command, until the node has logged the outage. */
+/** Cuts the cables of the routers when the node sends a command to the first, until the node has logged the outage. */
 async function cutNetwork(command: string, outage: string): Promise<void> {
   const logged = whenLogged(outage)
   await cables[0]!.cutAt(command)
-  await logged().finally(() => cables[0]!.mend())
+  for (const cable of cables) cable.cut()
+  await logged().finally(() => {
+    for (const cable of cables) cable.mend()
+  })
 }
 
 /** The settings of the node on another machine. */
@@ -134,8 +139,16 @@ describe.skipIf(!hasMongo)(`a node on a MongoDB cluster${MONGO_NOTE}`, () => {
     cables = await Promise.all(cluster.routers.map(layCable))
     const db_ip = cables.map(({ port }) => `${HOST}:${port}`).join(',')
     chain = await startTestChain({
-      prepare: ({ nodes }) =>
-        useDatabase(nodes[0]!.folder, 'mongodb', { port: 1, user: '', password: '' }, { db_ip }),
+      prepare: ({ nodes }) => {
+        for (const { folder } of nodes)
+          setBlockInterval(join(folder, 'conf', 'group.1.ini'), BLOCK_MS)
+        return useDatabase(
+          nodes[0]!.folder,
+          'mongodb',
+          { port: 1, user: '', password: '' },
+          { db_ip },
+        )
+      },
     })
     node = chain.nodes[0]!
   })

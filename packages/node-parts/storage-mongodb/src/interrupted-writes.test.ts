@@ -8,5 +8,5 @@ it.each([
 ])('warns of a driver that has moved its internal %s, and goes on', async (_, load) => {
   const warned = once(process, 'warning')
   expect(await endInterruptedWrites(load)).toEqual({})
-  expect(String(await warned)).toContain('install mongodb@7')
+  expect(String(await warned)).toContain('install mongodb@8')
 })

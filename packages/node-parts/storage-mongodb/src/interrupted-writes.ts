@@ -21,7 +21,7 @@ export async function endInterruptedWrites(
   const Connection = internals.default?.Connection ?? internals.Connection
   if (typeof Connection !== 'function') {
     process.emitWarning(
-      'With this version of the npm package mongodb, a write can hang when its connection closes: install mongodb@7',
+      'With this version of the npm package mongodb, a write can hang when its connection closes: install mongodb@8',
       { code: 'BCOS_TS_MONGODB_DRIVER' },
     )
     return {}
