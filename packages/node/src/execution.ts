@@ -97,6 +97,7 @@ export async function worldOf(
     ...chain,
     accounts: tableAccountState(suite.hash, rules),
     native,
+    hasCustomCode: native.unchecked !== undefined || virtualMachine !== createInterpreter,
     ethereum: ethereum.ofChain?.(suite, rules) ?? ethereum,
     vm: evm === 'ethereumjs' ? (await import('@bcos-ts/evm-ethereumjs')).withEthereumjs(vm) : vm,
   }

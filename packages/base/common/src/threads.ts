@@ -17,6 +17,7 @@ import {
 import { type Clock, monotonicClock } from './clock.ts'
 import type { ErrorGuide } from './error-guide.ts'
 import { BcosError, messageOf } from './errors.ts'
+import { whileWaiting } from './interruption.ts'
 import { errorOf, type PlainError, plainErrorOf } from './plain-error.ts'
 import { systemTimers, type Timers } from './timers.ts'
 import { type ChannelMessage, type Functions, WorkerChannel } from './worker-channel.ts'
@@ -258,7 +259,7 @@ export class Thread<TRemote extends Functions<TRemote>> {
         if (this.#deferred.length > 0) setImmediate(() => this.#flush())
         return
       }
-      Atomics.wait(this.#sent, 0, seen, leftMs)
+      whileWaiting(() => Atomics.wait(this.#sent, 0, seen, leftMs))
     }
   }
 

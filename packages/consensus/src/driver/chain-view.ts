@@ -1,11 +1,10 @@
 import { toHex } from '@bcos-ts/common'
 import { type NodeId, TX_COUNT_LIMIT_DEFAULT } from '@bcos-ts/protocol/internal'
+import { consensusTimeoutMsOf, settingOf } from '@bcos-ts/protocol/internal/parts'
 import type { BlockStore } from '@bcos-ts/protocol/ports'
 import { type Committee, committeeOf } from '../committee.ts'
 import type { Head, HeadEvent, PbftState } from '../pbft/state.ts'
 import { startPbft } from '../pbft/step.ts'
-
-const CONSENSUS_TIMEOUT_SECONDS_DEFAULT = 3
 
 /** Chain settings for the next block. They take effect when the current block is committed. */
 export interface ChainView {
@@ -21,11 +20,6 @@ export interface ChainSource {
   readonly chain: Pick<BlockStore, 'head' | 'headHash' | 'membership' | 'systemConfig'>
 }
 
-function settingOf(chain: ChainSource['chain'], key: string, fallback: number): number {
-  const value = Number(chain.systemConfig(key)?.value)
-  return Number.isInteger(value) && value > 0 ? value : fallback
-}
-
 export const txCountLimitOf = (chain: ChainSource['chain']): number =>
   settingOf(chain, 'tx_count_limit', TX_COUNT_LIMIT_DEFAULT)
 
@@ -33,8 +27,7 @@ export function viewChain({ chain, self }: ChainSource): ChainView {
   return {
     head: { number: chain.head().number, hash: toHex(chain.headHash()) },
     committee: committeeOf(chain.membership(), self),
-    consensusTimeoutMs:
-      1000 * settingOf(chain, 'consensus_timeout', CONSENSUS_TIMEOUT_SECONDS_DEFAULT),
+    consensusTimeoutMs: consensusTimeoutMsOf(chain),
     txCountLimit: txCountLimitOf(chain),
   }
 }

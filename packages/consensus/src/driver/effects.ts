@@ -24,6 +24,7 @@ import {
   encodeWholeProposal,
   isLarge,
 } from '../pbft/proposal.ts'
+import { differingVotes } from '../pbft/split-votes.ts'
 import { isEmpty, type PbftEffect, type PbftEvent, type PbftState } from '../pbft/state.ts'
 import { headEvent } from './chain-view.ts'
 import type { Executions } from './executions.ts'
@@ -327,6 +328,7 @@ export class Effects {
   #timedOut(effect: Effect<'timedOut'>, state: PbftState): undefined {
     const { sealer, logger } = this.#init
     if (this.#isTimeoutReportDue()) reportTimeout(logger, state, effect.toView)
-    if (effect.txCount !== undefined) sealer.onTimeout(effect.txCount)
+    // Votes for different results say nothing about the size of the block.
+    if (effect.txCount !== undefined && differingVotes(state).length === 0) sealer.onTimeout(effect.txCount)
   }
 }

@@ -1,4 +1,4 @@
-import { equalBytes, isBcosError, LruMap, toHex } from '@bcos-ts/common/internal'
+import { equalBytes, isBcosError, toHex } from '@bcos-ts/common/internal'
 import { type Block, type HashText, type VersionRules, ZERO_HASH } from '@bcos-ts/protocol/internal'
 import type { CryptoSuite, ExecutedBlock, ProposalSource } from '@bcos-ts/protocol/internal/ports'
 import { voteBinding } from '../pbft/binding.ts'
@@ -14,8 +14,6 @@ import type { Signer } from './signatures.ts'
 
 /** Execution results kept for one height: the proposal of this view, a locked one, and one spare. */
 const KEPT_MAX = 3
-const OVER_LIMIT_ATTEMPTS_MAX = 8
-const OVER_LIMIT_REMEMBERED = 1024
 
 interface Kept {
   readonly executed: ExecutedBlock
@@ -34,8 +32,6 @@ export interface ExecutionsInit extends WorkLimitParts {
 export class Executions {
   readonly #init: ExecutionsInit
   readonly #kept = new Map<HashText, Kept>()
-  /** For each transaction that has failed for its work (`work_receipts`): in how many proposals. */
-  readonly #overLimitAttempts = new LruMap<HashText, number>(OVER_LIMIT_REMEMBERED)
 
   constructor(init: ExecutionsInit) {
     this.#init = init
@@ -71,24 +67,8 @@ export class Executions {
     if (!this.#hasRoot(proposal)) return { reason: 'its transactions root is wrong' }
     const result = executeWithinLimit(withoutResult(proposal.block), this.#init, source)
     if ('reason' in result) return result
-    const refusal = this.#refusalOfDisputed(result)
-    if (refusal === undefined) this.#keep(proposal, result)
-    return refusal
-  }
-
-  /**
-   * Refuses a block with a transaction at the limit of work that keeps failing. Sealers that count work differently sign different results
-   * for it. No proposal with that transaction then gets a quorum, so it must leave the pool.
-   */
-  #refusalOfDisputed({ block: { header, transactions } }: ExecutedBlock): Refusal | undefined {
-    const hash = transactions.at(-1)?.hashText
-    if (hash === undefined || header.extraData.length === 0) return undefined
-    const attempts = (this.#overLimitAttempts.get(hash) ?? 0) + 1
-    this.#overLimitAttempts.set(hash, attempts)
-    if (attempts <= OVER_LIMIT_ATTEMPTS_MAX) return undefined
-    this.#init.pool.dropForWork(hash)
-    const reason = `transaction ${hash} needs too much work, and no block with it gets a quorum`
-    return { reason, fitting: transactions.length - 1, hasDropped: true }
+    this.#keep(proposal, result)
+    return undefined
   }
 
   /** Whether the proposal has been executed. */

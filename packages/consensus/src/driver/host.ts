@@ -55,6 +55,7 @@ export interface PbftHost {
     | 'checkProposal'
     | 'dropForWork'
     | 'budget'
+    | 'suspects'
     | 'hasCppMembers'
     | 'disputedHazards'
   >

@@ -20,6 +20,7 @@ import { deadlineMs, viewDeadlineMs } from '../pbft/timing.ts'
 import { createSyncedBlocks, type SyncedBlocks } from '../synced-blocks/synced-blocks.ts'
 import { AnswerBudget } from './answer-budget.ts'
 import { headEvent, stateAtRest, viewChain } from './chain-view.ts'
+import { reportDisagreement } from './disagreement.ts'
 import { PBFT_DEFAULTS, type PbftHost, type PbftOptions } from './host.ts'
 import { Inbox, type Incoming } from './inbox.ts'
 import { readPacket } from './incoming.ts'
@@ -156,7 +157,8 @@ export class PbftDriver implements BuiltInEngine {
       host.network.register(this.#outgoing.protocolId, (message, from) =>
         this.#receive({ message, from }),
       ),
-      host.network.onConnection(() => {
+      host.network.onConnection(({ isConnected }) => {
+        if (isConnected) pool.suspects?.retry()
         this.#arePeersDue = true
         this.#loop.wake()
       }),
@@ -436,6 +438,7 @@ export class PbftDriver implements BuiltInEngine {
     assertStep(running.state, transition)
     reportAccepted(this.#logger, event, { before: running.state, after: transition.state })
     this.#reportCppSealers(transition.state)
+    if (transition.state.view > running.state.view) reportDisagreement(running.state, this.#host)
     if (event.type === 'head') {
       beginHeight(running, viewChain(this.#host))
       // The connections must be reported again, because a new committee has other ones.

@@ -3,6 +3,7 @@
  * @module
  */
 import { isSealer, leaderOf } from '../committee.ts'
+import { isSplit } from './split-votes.ts'
 import type { PbftState } from './state.ts'
 
 /** Time limit for a view without a proposal, and for an executed proposal without a commit. */
@@ -42,6 +43,7 @@ function stretched(delayMs: number, cycle: number, maxMs: number = TIMEOUT_MAX_M
 
 /** When the view times out. */
 export function viewDeadlineMs(state: PbftState): number {
+  if (!state.isLeaderFailed && isSplit(state)) return state.lastConsensusMs
   return Math.min(presentDeadlineMs(state), absentDeadlineMs(state))
 }
 

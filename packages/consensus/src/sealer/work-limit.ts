@@ -1,11 +1,12 @@
 import { isBcosError } from '@bcos-ts/common'
 import type { Block } from '@bcos-ts/protocol'
 import { namesTransaction } from '@bcos-ts/protocol/internal/parts'
-import type {
-  BlockExecutor,
-  ExecutedBlock,
-  ProposalSource,
-  TxPool,
+import {
+  type BlockExecutor,
+  type ExecutedBlock,
+  isDefect,
+  type ProposalSource,
+  type TxPool,
 } from '@bcos-ts/protocol/internal/ports'
 
 /** Why a proposed block gets no vote. */
@@ -13,26 +14,29 @@ export interface Refusal {
   readonly reason: string
   /** If the block needs too much work, or has an unsafe transaction: the number of its first transactions that may stay. */
   readonly fitting?: number
-  /** Whether the first transaction that did not fit has left the pool. */
+  /** Whether the first transaction that did not fit has left the pool, or has been set aside as a suspect. */
   readonly hasDropped?: boolean
 }
 
 export interface WorkLimitParts {
   readonly executor: Pick<BlockExecutor, 'execute'>
-  readonly pool: Pick<TxPool, 'dropForWork' | 'budget' | 'hasCppMembers' | 'disputedHazards'>
+  readonly pool: Pick<TxPool, 'dropForWork' | 'budget' | 'suspects' | 'hasCppMembers' | 'disputedHazards'>
 }
 
-/** Executes a block that no quorum has signed. A transaction that needs too much work, or is unsafe, leaves the pool. */
+/** Executes a block that no quorum has signed. A transaction that needs too much work, or is unsafe, leaves the pool. One that throws or does not end becomes a suspect. */
 export function executeWithinLimit(
   block: Block,
   { executor, pool }: WorkLimitParts,
   source: ProposalSource,
 ): ExecutedBlock | Refusal {
+  const { transactions } = block
+  const timeLimitMs = pool.suspects?.timeLimitMs(transactions, source.isTrial === true) ?? Infinity
   try {
     const options = {
       isWorkLimited: true,
+      timeLimitMs,
       hasCppMembers: pool.hasCppMembers(),
-      refused: pool.disputedHazards(block.transactions),
+      refused: pool.disputedHazards(transactions),
     }
     if (pool.budget === undefined) return executor.execute(block, options)
     return pool.budget.measure(block, source, (watch) =>
@@ -43,9 +47,12 @@ export function executeWithinLimit(
     const reason = error.message
     if (!namesTransaction(error)) return { reason }
     const { details } = error
-    const hash = block.transactions[details.index]?.hashText
+    const hash = transactions[details.index]?.hashText
     if (hash === undefined) return { reason, fitting: details.index }
-    if ('hazard' in details) pool.dropForWork(hash, details.hazard)
+    if ('hazard' in details && isDefect(details.hazard) && pool.suspects !== undefined) {
+      const { index, hazard: defect } = details
+      pool.suspects.noteFailure({ transactions, index, defect, timeLimitMs, reason })
+    } else if ('hazard' in details) pool.dropForWork(hash, details.hazard)
     else if (details.scope === 'transaction') pool.dropForWork(hash)
     else return { reason, fitting: details.index }
     return { reason, fitting: details.index, hasDropped: true }
@@ -64,6 +71,8 @@ export function executeSigned(
     return executor.execute(block, { isWorkLimited: true })
   } catch (error) {
     if (!isBcosError(error) || !namesTransaction(error)) throw error
+    // The same exception would end a second execution, and then the node.
+    if ('hazard' in error.details && isDefect(error.details.hazard)) throw error
     return executor.execute(block)
   }
 }

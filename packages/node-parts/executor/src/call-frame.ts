@@ -25,7 +25,7 @@ import type {
 import { newAddress } from './new-address.ts'
 import { runPrecompiled } from './ownership.ts'
 import { type Mark, Substate } from './substate.ts'
-import { errorOutput, noteOfNativeCall, type World } from './world.ts'
+import { announceNativeCall, errorOutput, noteOfNativeCall, type World } from './world.ts'
 
 /** Gas per byte of deployed code. */
 export const CODE_BYTE = 200
@@ -217,6 +217,7 @@ export class CallFrames implements VmHost {
   #callNative(message: VmMessage): Outcome {
     const point = this.#undoPoint()
     const { work } = this.#world
+    announceNativeCall(this.#world, message.codeAddress)
     const outcome = this.#world.native.call({
       address: message.codeAddress,
       input: message.data,

@@ -1,4 +1,4 @@
-import { BcosError, type ErrorDetails } from '@bcos-ts/common'
+import { BcosError, type ErrorDetails, messageOf } from '@bcos-ts/common/internal'
 import type { Hazard, UnsafeTransaction, WorkExcess } from '@bcos-ts/protocol/internal/ports'
 import type { ExecutorErrorCode } from './error-guide.ts'
 
@@ -57,6 +57,9 @@ const HAZARDS: Readonly<Record<Hazard, string>> = {
   undoneWrites: 'a refused CREATE undoes its earlier writes, and it goes on',
   endsCppNodes: 'a call of a native contract would end the C++ nodes of the group',
   indirectAdministration: 'a contract administers the group with the rights of its signer',
+  differentResults: 'sealers get different results for it',
+  exception: 'its execution throws',
+  timeout: 'its execution does not end in time',
 }
 
 /**
@@ -67,9 +70,10 @@ export class UnsafeTransactionError extends ExecutorError<
   'EXECUTOR_UNSAFE_TRANSACTION',
   UnsafeTransaction
 > {
-  constructor(details: UnsafeTransaction) {
-    const message = `transaction ${details.index} is unsafe: ${HAZARDS[details.hazard]}`
-    super('EXECUTOR_UNSAFE_TRANSACTION', message, { details })
+  constructor(details: UnsafeTransaction, cause?: unknown) {
+    const thrown = cause === undefined ? '' : `: ${messageOf(cause)}`
+    const message = `transaction ${details.index} is unsafe: ${HAZARDS[details.hazard]}${thrown}`
+    super('EXECUTOR_UNSAFE_TRANSACTION', message, { details, cause })
   }
 }
 

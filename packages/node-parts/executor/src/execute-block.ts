@@ -27,6 +27,7 @@ import type {
   SenderStanding,
   TrackedTables,
 } from '@bcos-ts/protocol/internal/ports'
+import { DefectGuard, InterruptedEarly } from './defect-guard.ts'
 import { InvalidBlockError, WrongParentError } from './errors.ts'
 import type { ExecutableTransaction, UnrootedReceipt } from './executable.ts'
 import { executeCall } from './execute-call.ts'
@@ -59,6 +60,8 @@ export function createBlockExecutor(components: ExecutorComponents): BlockExecut
   return new TableBlockExecutor(components)
 }
 
+type RunOptions = ExecutionOptions & { readonly guard?: DefectGuard }
+
 class TableBlockExecutor implements BlockExecutor {
   readonly #components: ExecutorComponents
   readonly #parallel: ParallelExecution | undefined
@@ -74,12 +77,24 @@ class TableBlockExecutor implements BlockExecutor {
   }
 
   execute(block: Block, options?: ExecutionOptions): ExecutedBlock {
+    const { hasCustomCode = false } = this.#components
+    const guard = new DefectGuard(options?.timeLimitMs ?? Infinity, hasCustomCode)
+    for (;;) {
+      try {
+        return this.#execute(block, { ...options, guard })
+      } catch (error) {
+        if (!(error instanceof InterruptedEarly)) throw error
+      }
+    }
+  }
+
+  #execute(block: Block, options: RunOptions): ExecutedBlock {
     let run = this.#prepare(block, options)
     let receipts: UnrootedReceipt[] | undefined
     try {
       // Runs serially if the header marks the last transaction as too expensive, or if the caller
       // wants to hear of calls to missing contracts. The parallel threads support neither.
-      const isSerial = isMarked(block.header, run.world) || options?.onMissingContract !== undefined
+      const isSerial = isMarked(block.header, run.world) || options.onMissingContract !== undefined
       const parallel = isSerial ? undefined : this.#parallel
       receipts = parallel === undefined ? executeInOrder(run) : parallel.execute(run)
       receipts ??= executeInOrder((run = this.#prepare(block, options)))
@@ -145,7 +160,7 @@ class TableBlockExecutor implements BlockExecutor {
     }))
   }
 
-  #prepare(block: Block, options: ExecutionOptions = {}, components = this.#components): BlockRun {
+  #prepare(block: Block, options: RunOptions = {}, components = this.#components): BlockRun {
     const { isWorkLimited = false, hasCppMembers = false, refused = [] } = options
     const { chain, suite } = components
     const bySetting = components.tolerated?.filter((one) => !refused.includes(one)) ?? []
@@ -166,6 +181,7 @@ class TableBlockExecutor implements BlockExecutor {
       ? new WorkMeter(world.tables, world.txGasLimit, hasEthereum, tolerated)
       : undefined
     work?.follow(options)
+    if (work !== undefined) work.guard = options.guard
     return { place, world: worldOfBlock(world, work), calls: applyMark(calls, block.header, world) }
   }
 

@@ -33,6 +33,8 @@ export interface WorldComponents {
   readonly ethereum: EthereumContracts
   readonly vm: VirtualMachine
   readonly isFreeStorage: boolean
+  /** Whether contracts or the virtual machine are custom ones, which may not count their work. @default false */
+  readonly hasCustomCode?: boolean
   /**
    * Mirrors `tx_execute.enable_parallel=false` on a chain before 2.3. C++ nodes then skip their
    * planning of parallel execution, which changes the state roots, so all nodes need the same

@@ -1,4 +1,5 @@
 import type { BlockTrace, TouchedCell, TrackedTables } from '@bcos-ts/protocol/internal/ports'
+import { repeatGuarded } from './defect-guard.ts'
 import type { ExecutableTransaction, UnrootedReceipt } from './executable.ts'
 import { executeTransaction } from './execute-transaction.ts'
 import type { World } from './world.ts'
@@ -24,7 +25,9 @@ export function executeInOrder({
 }): UnrootedReceipt[] {
   openConflicts(calls, world)
   const receipts: UnrootedReceipt[] = []
-  for (let i = 0; i < calls.length; i++) receipts.push(executeNext(calls[i]!, world))
+  const next = (): boolean =>
+    receipts.push(executeNext(calls[receipts.length]!, world)) < calls.length
+  if (calls.length > 0) repeatGuarded(world.work?.guard, next)
   return receipts
 }
 

@@ -15,6 +15,7 @@ import type {
   VmMessage,
   WorkWatch,
 } from '@bcos-ts/protocol/internal/ports'
+import type { DefectGuard } from './defect-guard.ts'
 import { UnsafeTransactionError, WorkLimitError } from './errors.ts'
 
 /**
@@ -229,6 +230,8 @@ class TableWork implements TableMeter {
  * measured time, the counts are the same on every node for the same block and state.
  */
 export class WorkMeter {
+  /** Gets the position and the work of each transaction. */
+  guard: DefectGuard | undefined
   readonly #tables = new TableWork()
   readonly #transactionMax: number
   readonly #blockMax: number
@@ -322,6 +325,7 @@ export class WorkMeter {
   beginTransaction(isOfLane = false): void {
     this.#index += 1
     this.#watch?.begin(this.#index, isOfLane)
+    if (!isOfLane) this.guard?.begin(this.#index)
     this.#noteAt = NOTED_WORK
     this.#notedTables = 0
     this.#ofEarlier += this.#used
@@ -342,7 +346,9 @@ export class WorkMeter {
     const limit = this.#transactionMax
     if (this.#used > limit && this.#used - this.#exemptWork() > limit)
       throw new WorkLimitError({ scope: 'transaction', index: this.#index, limit })
-    if (this.#used >= this.#noteAt || this.#tables.created > this.#notedTables) this.#note(work)
+    if (this.#used < this.#noteAt && this.#tables.created <= this.#notedTables) return
+    this.guard?.note(this.#used)
+    this.#note(work)
   }
 
   #exemptWork(): number {

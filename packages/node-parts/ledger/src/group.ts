@@ -5,6 +5,7 @@
  */
 import { assert, type Startable, startAll } from '@bcos-ts/common'
 import type { Block, HashText, NodeId, Transaction } from '@bcos-ts/protocol'
+import { runSolo } from '@bcos-ts/protocol/internal/parts'
 import type {
   BlockExecutor,
   BlockStore,
@@ -25,6 +26,7 @@ import { type BlockCommitter, createBlockCommitter } from './committer.ts'
 import { type StopLimit, stopParts } from './stop-parts.ts'
 import { WrittenBlocks } from './sync/difference/written-blocks.ts'
 import { type IntrinsicGas, refusalOfClient } from './tx-pool/admission.ts'
+import type { SoloRunner } from './tx-pool/init.ts'
 
 /** The components of a group that are passed to the factory functions in {@link GroupInit}. */
 export interface GroupParts {
@@ -42,6 +44,8 @@ export interface GroupInit {
   readonly executor: BlockExecutor
   /** Runs a read-only call asynchronously. @default calls run without a time limit on the consensus thread */
   readonly callAsync?: GroupService['callAsync']
+  /** Makes a solo run on another thread. @default such a run blocks the thread of the group, up to its time limit */
+  readonly runSoloAsync?: SoloRunner | undefined
   /** Computes the base gas of a transaction. If given, a client's large transaction whose base gas exceeds the limit is refused. */
   readonly intrinsicGas?: IntrinsicGas
   readonly clockOffsetMs?: GroupService['clockOffsetMs']
@@ -73,9 +77,10 @@ export interface GroupInit {
    * @default the consensus engine
    */
   readonly syncedBlocks?: SyncedBlockCheck
-  /** Creates the pool, and must pass `admission` on to it. `admission` returns the reason to refuse a client's transaction, if any. */
+  /** Creates the pool, and must pass these functions on to it. `admission` returns the reason to refuse a client's transaction, if any. */
   readonly pool: (rules: {
     readonly admission: () => ImportResult | undefined
+    readonly runSolo: SoloRunner
   }) => TxPool & Startable
   readonly sync: (
     parts: Pick<GroupParts, 'pool' | 'committer'> & {
@@ -106,8 +111,17 @@ export function createGroup(init: GroupInit): Group {
   const admission = (transaction?: Transaction): ImportResult | undefined =>
     refusalOfClient(transaction, { role: role(), sync, chain, intrinsicGas })
   const role = (): NodeRole => roleOf(self, chain)
+  const runAlone: SoloRunner = async (transaction, terms) => {
+    if (role() !== 'sealer') return undefined
+    // Threads have stacks of different sizes, so only the thread that executes blocks shows their exceptions.
+    const result = terms.defect === 'timeout' && (await init.runSoloAsync?.(transaction, terms))
+    if (typeof result === 'object') return result
+    return committer.exclusively(async () =>
+      runSolo(executor, transaction, { ...terms, head: chain.head(), headHash: chain.headHash() }),
+    )
+  }
 
-  const pool = init.pool({ admission })
+  const pool = init.pool({ admission, runSolo: runAlone })
   const written = new WrittenBlocks()
   const committer = createBlockCommitter({
     chain,

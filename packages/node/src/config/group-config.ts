@@ -49,7 +49,7 @@ export interface GroupConfig {
     /** The engine of a group with the extension `ethereum`. @default 'built-in' */
     readonly evm?: 'built-in' | 'ethereumjs'
     /** Hazards for which this sealer refuses no transaction. @default none */
-    readonly tolerated?: readonly Exclude<Hazard, 'endsCppNodes'>[]
+    readonly tolerated?: readonly Extract<Hazard, 'undoneWrites' | 'indirectAdministration'>[]
   }
   readonly pool: {
     readonly limit: number

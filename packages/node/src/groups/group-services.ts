@@ -52,14 +52,14 @@ interface PoolDependencies
   extends
     Pick<Execution, 'chain' | 'executor'>,
     Pick<OpenStorage, 'prefetcher'>,
-    Required<Pick<TxPoolComponents, 'admission'>> {
+    Required<Pick<TxPoolComponents, 'admission' | 'runSolo'>> {
   /** Returns the synchronisation. It is a function, because the synchronisation is created after the pool. */
   readonly sync: () => Synchronizer
 }
 
 export function createPool(
   { settings, components }: GroupContext,
-  { chain, executor, prefetcher, admission, sync }: PoolDependencies,
+  { chain, executor, prefetcher, admission, runSolo, sync }: PoolDependencies,
 ): RunningTxPool {
   const { chainId, suite, clock, timers, logger, metrics } = components
   const { pool, shares = {} } = settings.config
@@ -84,6 +84,7 @@ export function createPool(
       metrics,
       chain,
       admission,
+      runSolo,
       standingOf,
       leastGas,
       prefetch,

@@ -70,6 +70,7 @@ async function wireGroup(context: GroupContext, resources: Startable[]): Promise
     executor,
     intrinsicGas,
     callAsync: (request, client) => calls.call(request, client),
+    runSoloAsync: calls.runSolo,
     inspector: calls.inspector,
     clockOffsetMs: () => peerClock.offsetMs(),
     timesOf: (hash) => times.of(hash),
@@ -79,8 +80,8 @@ async function wireGroup(context: GroupContext, resources: Startable[]): Promise
     index: openIndex(context, { chain, storage }),
     storage: { stop: () => stopAll(resources) },
     stopLimit: stopLimitOf(context),
-    pool: ({ admission }) =>
-      createPool(context, { chain, executor, prefetcher, admission, sync: () => group.sync }),
+    pool: (checks) =>
+      createPool(context, { ...checks, chain, executor, prefetcher, sync: () => group.sync }),
     sync: (services) => createSync(context, { chain, executor, storage, peerClock }, services),
     consensus: (services) =>
       createConsensus(context, { chain, executor, peerClock, voting }, services),

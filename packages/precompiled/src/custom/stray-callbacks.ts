@@ -5,7 +5,7 @@
  */
 /// <reference types="node" />
 import type { AsyncHook } from 'node:async_hooks'
-import { messageOf } from '@bcos-ts/common/internal'
+import { messageOf, withCleanup } from '@bcos-ts/common/internal'
 
 export function warnOfLateFailure(place: string, error: unknown): void {
   process.emitWarning(`native contract ${place} failed after its call: ${messageOf(error)}`)
@@ -58,10 +58,8 @@ export function watchingCallbacks<T>(place: string, run: () => T): T {
   const outerPlace = runningPlace
   runningPlace = place
   hook.enable()
-  try {
-    return run()
-  } finally {
+  return withCleanup(run, () => {
     runningPlace = outerPlace
-    if (!hasStrayWork && outerPlace === undefined) hook.disable()
-  }
+    if (!hasStrayWork && outerPlace === undefined) hook?.disable()
+  })
 }

@@ -4,6 +4,7 @@
  * @module
  */
 /// <reference types="node" />
+import { withCleanup } from '@bcos-ts/common/internal'
 import { Mistake } from './mistake.ts'
 import { warnOfLateFailure } from './stray-callbacks.ts'
 
@@ -23,19 +24,20 @@ export function watchingPromises<T>(place: string, run: () => T): T {
   if (hooks === undefined) return run()
   const started: Promise<unknown>[] = []
   const stopWatching = hooks.onInit((promise) => void started.push(promise))
-  try {
+  const watched = (): T => {
     const result = run()
     const cause = started.find(isRejected)
     if (cause !== undefined)
       throw new Mistake('failed in an async function, but must be synchronous', { cause })
     return result
-  } finally {
+  }
+  return withCleanup(watched, () => {
     stopWatching()
-    for (const promise of started) {
+    for (const promise of started.splice(0)) {
       const isInReceipt = isRejected(promise)
       promise.catch((error: unknown) => {
         if (!isInReceipt) warnOfLateFailure(place, error)
       })
     }
-  }
+  })
 }

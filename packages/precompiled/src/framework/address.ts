@@ -6,9 +6,14 @@ import { InvalidDeclarationError } from '../errors.ts'
 /** Address range of custom contracts. */
 const CUSTOM_ADDRESSES = { first: 0x5001, last: 0xffff } as const
 
+export function isCustomAddress(address: number): boolean {
+  const { first, last } = CUSTOM_ADDRESSES
+  return Number.isInteger(address) && address >= first && address <= last
+}
+
 export function assertCustomAddress(name: string, address: number): void {
   const { first, last } = CUSTOM_ADDRESSES
-  if (Number.isInteger(address) && address >= first && address <= last) return
+  if (isCustomAddress(address)) return
   throw new InvalidDeclarationError(
     name,
     `address 0x${address?.toString(16)} is not within 0x${first.toString(16)} to 0x${last.toString(16)}`,

@@ -20,6 +20,7 @@ import type { TableGuard } from '../custom/table-guard.ts'
 import { committedValues, hasOwnership } from '../ownership.ts'
 import { asAdministrator, hasSafeRules } from '../safe-rules.ts'
 import { type Schedule, versionInForce } from '../versions/schedule.ts'
+import { isCustomAddress } from './address.ts'
 import type {
   FunctionTable,
   NativeContract,
@@ -78,6 +79,10 @@ export class Session implements NativeSession {
   isNative(address: Address): boolean {
     if (this.objects.has(address)) return true
     return this.#contractAt(address) !== undefined || this.objects.find(address) !== undefined
+  }
+
+  isCustom(address: Address): boolean {
+    return this.#guard !== undefined && isCustomAddress(this.#contractAt(address)?.address ?? 0)
   }
 
   administers(address: Address, data: Uint8Array, isNew: (contract: Address) => boolean): boolean {

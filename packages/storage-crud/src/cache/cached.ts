@@ -130,6 +130,8 @@ class CachedStorage implements CachedTableStorage {
    * one state.
    */
   #pending: WriteBatch | undefined
+  /** Whether a read is changing the cache. It stays set if a stack overflow or a time limit ends that read halfway. */
+  #isChanging = false
 
   constructor(
     inner: TableStorage,
@@ -143,7 +145,9 @@ class CachedStorage implements CachedTableStorage {
       this.rewrite = (writes) =>
         this.#writes.run(async () => {
           await inner.rewrite?.(writes)
+          this.#enter()
           for (const { table, key } of writes) this.#forget(table, key)
+          this.#isChanging = false
         })
     }
     this.#bytesMax = bytesMax
@@ -175,17 +179,35 @@ class CachedStorage implements CachedTableStorage {
     return this.#cells
   }
 
-  #load(cell: Cell): boolean {
+  /** Begins a use of the cache, which the caller ends by resetting `#isChanging`. A cache that was left half changed is emptied. */
+  #enter(): void {
+    if (this.#isChanging) this.#clear()
+    this.#isChanging = true
     if (this.#pending !== undefined) this.#takeOver(this.#pending)
+  }
+
+  #clear(): void {
+    this.#young = new Map()
+    this.#old = new Map()
+    this.#youngBytes = 0
+    this.#lists.clear()
+    this.#cells = this.#newCells()
+  }
+
+  #load(cell: Cell): boolean {
+    this.#enter()
     const isHit = this.#cells.load(cell)
+    this.#isChanging = false
     if (isHit) this.#hits += 1
     return isHit
   }
 
   #lend(): LentCells {
     const blockNumber = this.committedBlock()
-    if (this.#pending !== undefined) this.#takeOver(this.#pending)
-    return { ...this.#ownCells().share(), blockNumber }
+    this.#enter()
+    const memory = this.#ownCells().share()
+    this.#isChanging = false
+    return { ...memory, blockNumber }
   }
 
   counts(): CacheCounts {
@@ -198,11 +220,7 @@ class CachedStorage implements CachedTableStorage {
 
   stop(): void | Promise<void> {
     this.#pending = undefined
-    this.#young = new Map()
-    this.#old = new Map()
-    this.#youngBytes = 0
-    this.#lists.clear()
-    this.#cells = this.#newCells()
+    this.#clear()
     return this.#inner.stop()
   }
 
@@ -213,27 +231,28 @@ class CachedStorage implements CachedTableStorage {
 
   #select(table: string, key: ByteText): readonly StoredRow[] {
     assertStrings(table, key)
-    if (this.#pending !== undefined) this.#takeOver(this.#pending)
-    const young = this.#young.get(table)?.get(key)
-    if (young !== undefined) {
+    this.#enter()
+    const known = this.#find(table, key)
+    this.#isChanging = false
+    if (known !== undefined) {
       this.#hits += 1
-      return young.rows
-    }
-    const old = this.#old.get(table)?.get(key)
-    if (old !== undefined) {
-      this.#hits += 1
-      this.#keep(table, key, old)
-      return old.rows
-    }
-    const other = this.#cells.select(table, key) ?? this.#lists.get(table, key)?.rows
-    if (other !== undefined) {
-      this.#hits += 1
-      return other
+      return known
     }
     const rows = this.#inner.select(table, key)
     this.#misses += 1
+    this.#isChanging = true
     this.#add(table, key, rows)
+    this.#isChanging = false
     return rows
+  }
+
+  #find(table: string, key: ByteText): readonly StoredRow[] | undefined {
+    const young = this.#young.get(table)?.get(key)
+    if (young !== undefined) return young.rows
+    const old = this.#old.get(table)?.get(key)
+    if (old === undefined) return this.#cells.select(table, key) ?? this.#lists.get(table, key)?.rows
+    this.#keep(table, key, old)
+    return old.rows
   }
 
   async commit(batch: WriteBatch): Promise<void> {
@@ -249,7 +268,8 @@ class CachedStorage implements CachedTableStorage {
     try {
       await committing
       if (isRepeated) this.#pending = batch
-      this.#takeOver(batch)
+      this.#enter()
+      this.#isChanging = false
     } finally {
       this.#pending = undefined
     }

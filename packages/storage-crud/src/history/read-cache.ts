@@ -81,6 +81,11 @@ export class ReadCache {
     this.#guesses = { singleReads: 0, keys: new Map() }
   }
 
+  /** Stops guessing after a call that was interrupted before {@link endGuesses}. */
+  abandonGuesses(): void {
+    this.#guesses = undefined
+  }
+
   get guessCount(): number {
     return this.#guesses?.keys.size ?? 0
   }

@@ -146,10 +146,10 @@ export const statusGuide: Readonly<Record<StatusName, ErrorGuide>> = {
   },
   gasOverflow: {
     cause:
-      'The transaction needs more work than sealers allow, so they removed it from their pools. Work includes what gas does not cover: inner calls that run out of gas, cryptography, and searches in tables.',
-    evidence: `${REFUSED} \`TransactionTooMuchWork\` for its receipt; ${PUSHED} \`0x1b\`.`,
+      'The transaction needs more work than sealers allow, so they removed it from their pools. Work includes what gas does not cover: inner calls that run out of gas, cryptography, and searches in tables. Or it is defective: sealers get different results for it, or its execution throws or does not end.',
+    evidence: `${REFUSED} \`TransactionTooMuchWork\` or \`TransactionDefective\` for its receipt; ${PUSHED} \`0x1b\`.`,
     remedy:
-      'Split the work into several transactions. A leader can still propose the removed one when it has become cheaper. To exclude that, give its replacement the same nonce.',
+      'Split the work into several transactions, or correct the contract of a defective one. A leader can still propose the removed one when it has become cheaper. To exclude that, give its replacement the same nonce.',
   },
   txPoolIsFull: {
     cause: 'The pool has reached `tx_pool.limit`.',

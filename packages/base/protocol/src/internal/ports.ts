@@ -35,6 +35,13 @@ export {
 } from '../ports/chain-index.ts'
 export type { SuccessorClaim } from '../ports/consensus-engine.ts'
 export type { SealerProgress } from '../ports/consensus-progress.ts'
+export {
+  type Defect,
+  type DefectiveTransaction,
+  type FailedExecution,
+  isDefect,
+  type Suspects,
+} from '../ports/defects.ts'
 export type {
   DifferingField,
   PlacedTransaction,

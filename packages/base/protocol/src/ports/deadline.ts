@@ -2,7 +2,7 @@
 export interface Deadline {
   /** Gas that a frame may use between two checks. */
   readonly gas: number
-  /** Throws to stop the code. `ahead` is the gas of the next operation, which cannot be interrupted. */
+  /** Throws to stop the code. `ahead` is the gas of the next operation, which checks no deadline. It is `Infinity` before custom code. */
   check(ahead?: number): void
 }
 

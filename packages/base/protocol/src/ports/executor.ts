@@ -3,6 +3,7 @@ import type { Block, BlockHeader } from '../block.ts'
 import type { Address } from '../primitives.ts'
 import type { Transaction } from '../transaction.ts'
 import type { Deadline } from './deadline.ts'
+import type { Defect } from './defects.ts'
 import type { StateTables } from './state-tables.ts'
 
 /** An executed block and its changes. */
@@ -57,6 +58,11 @@ export interface ExecutionOptions {
    * a committed block is always executed to its end. @default false
    */
   readonly isWorkLimited?: boolean
+  /**
+   * With `isWorkLimited`: the time that a transaction may take beyond what its work explains, ms. A slower one is ended,
+   * also in native code, and has the hazard `timeout`. @default no limit
+   */
+  readonly timeLimitMs?: number | undefined
   /** With `isWorkLimited`, also refuses a transaction that would end a C++ node. */
   readonly hasCppMembers?: boolean
   /** With `isWorkLimited`, refuses these hazards although the settings of the executor tolerate them. */
@@ -98,9 +104,9 @@ export interface SenderStanding {
 /**
  * Why sealers refuse a valid transaction. `undoneWrites`: a refused CREATE has undone earlier writes, and the transaction
  * went on. `indirectAdministration`: a contract has administered the group with the rights of the signer.
- * `endsCppNodes`: the group has C++ members, and a call of a native contract would end them.
+ * `endsCppNodes`: the group has C++ members, and a call of a native contract would end them. The others are defects.
  */
-export type Hazard = 'undoneWrites' | 'indirectAdministration' | 'endsCppNodes'
+export type Hazard = 'undoneWrites' | 'indirectAdministration' | 'endsCppNodes' | Defect
 
 /** The first transaction of a block that sealers refuse. */
 export type UnsafeTransaction = { readonly index: number; readonly hazard: Hazard }

@@ -107,6 +107,8 @@ export interface NativeSession {
   /** Without it, the contracts can run only open groups. */
   readonly gate?: GroupGate
   isNative(address: Address): boolean
+  /** Whether the address has a custom contract. Its code may never check a deadline. */
+  isCustom?(address: Address): boolean
   /**
    * Whether this call would use the rights of the origin to change settings, roles or permissions. It leaves no trace.
    * Managing a contract that the transaction has created, which `isNew` tells, does not count.

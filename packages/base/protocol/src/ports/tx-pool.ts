@@ -2,6 +2,7 @@ import type { Block } from '../block.ts'
 import type { Address, HashText, NodeId } from '../primitives.ts'
 import type { Receipt } from '../receipt.ts'
 import type { Transaction } from '../transaction.ts'
+import type { Suspects } from './defects.ts'
 import type { ExecutedBlock, Hazard, WorkWatch } from './executor.ts'
 
 /** `status` is 0, or a code of protocol/transactions §5. `reason` is the name of that code in C++ nodes, or geth's text for an Ethereum transaction. */
@@ -59,6 +60,8 @@ export interface BlockBudget {
 export interface TxPool {
   /** Only with shares. */
   readonly budget?: BlockBudget | undefined
+  /** Without it, a transaction on which sealers cannot agree stays in the pool, and executions have no limit of time. */
+  readonly suspects?: Suspects | undefined
   /**
    * Imports a transaction of a client. `onOutcome` is called at most once, and only after a successful import.
    * The built-in pool also passes the submitted transaction, so that one listener can serve many.

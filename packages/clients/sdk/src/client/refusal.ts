@@ -42,6 +42,7 @@ const WORDS: readonly (readonly [string, number])[] = [
   ['InvalidGroupId', TransactionStatus.invalidGroupId],
   ['TransactionTooLong', TransactionStatus.overGroupMemoryLimit],
   ['TransactionTooMuchWork', TransactionStatus.gasOverflow],
+  ['TransactionDefective', TransactionStatus.gasOverflow],
   ['TransactionUndoesWrites', TransactionStatus.permissionDenied],
   ['TransactionAdministersIndirectly', TransactionStatus.precompiledError],
   ['TransactionEndsCppNodes', TransactionStatus.precompiledError],
@@ -53,7 +54,7 @@ const WORDS: readonly (readonly [string, number])[] = [
 
 /** Matches the reasons of a refusal that say more than its status. */
 const OF_SENDER =
-  /\b(?:Sender\w+|NotEnough\w+|Transaction(?:DataTooShort|PoolIsFull|EndsCppNodes)): .*?(?=, txHash=|$)/
+  /\b(?:Sender\w+|NotEnough\w+|Transaction(?:DataTooShort|PoolIsFull|EndsCppNodes|Defective)): .*?(?=, txHash=|$)/
 
 /** The node's own words in an error or in the `statusMsg` of a pushed refusal, if they are about the sender. */
 export function senderReason(text: unknown): string | undefined {

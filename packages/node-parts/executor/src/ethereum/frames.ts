@@ -15,7 +15,7 @@ import type { NestedResult, VmCode, VmFrame, VmMessage, VmResult } from '@bcos-t
 import { CODE_BYTE, NATIVE_WORK_MAX_MS, VM_STATUS } from '../call-frame.ts'
 import { newAddress } from '../new-address.ts'
 import { runPrecompiled } from '../ownership.ts'
-import { errorOutput, type FrameEnd, noteOfNativeCall, type World } from '../world.ts'
+import { announceNativeCall, errorOutput, type FrameEnd, noteOfNativeCall, type World } from '../world.ts'
 import { NONCE_MAX } from './delegation.ts'
 import type { Host, Payment } from './host.ts'
 import type { Mark, TransactionState } from './transaction-state.ts'
@@ -213,6 +213,7 @@ export class Frames {
     const refused = (text: string) => this.#refused(message.gas, [Status.precompiledError, text])
     const mark = this.#state.mark()
     let isAdministration = false
+    announceNativeCall(this.#world, message.codeAddress)
     const outcome = this.#host.native.call({
       address: message.codeAddress,
       input: message.data,

@@ -5,6 +5,7 @@
  */
 import { assert, type Clock, EMPTY_BYTES, monotonicClock } from '@bcos-ts/common/internal'
 import type { TrackedTables, WorkWatch } from '@bcos-ts/protocol/internal/ports'
+import { DefectGuard, repeatGuarded } from '../defect-guard.ts'
 import type { UnrootedReceipt } from '../executable.ts'
 import { openWorld, type WorldComponents, worldOfBlock } from '../open-world.ts'
 import { executeNext } from '../serial.ts'
@@ -12,6 +13,9 @@ import { WorkMeter } from '../work.ts'
 import type { World } from '../world.ts'
 import { type LaneBlock, type LaneBatch, unpackJob } from './lane-job.ts'
 import { packResults, type BatchResult, NO_OBJECTS, WORK_NUMBERS } from './lane-result.ts'
+
+/** The time limit of a transaction in a lane of a proposed block. The thread that owns the block executes a slower one again, and judges it. */
+const TRANSACTION_MS = 500
 
 /** The components with which a thread executes batches of a block. */
 export interface LaneComponents extends WorldComponents {
@@ -35,12 +39,14 @@ export function runBatches(
   take: () => number | undefined,
 ): BatchResult[] {
   const watch = block.limitMs > 0 ? timeLimit(block.limitMs, components.workClock) : undefined
+  const guard = new DefectGuard(TRANSACTION_MS, components.hasCustomCode === true)
   const results: BatchResult[] = []
   // Opens the tables once first, so that a thread that sees the wrong state fails before it takes a
   // batch away from the others.
   components.openTables(block.parentNumber)
   for (let batch = take(); batch !== undefined; batch = take()) {
-    results.push({ batch, ...runBatch(batchAt(batch), block, components, watch) })
+    results.push({ batch, ...runBatch(batchAt(batch), block, components, { watch, guard }) })
+    if (guard.hasInterrupted) break
   }
   return results
 }
@@ -49,7 +55,7 @@ function runBatch(
   batch: LaneBatch,
   block: LaneBlock,
   components: LaneComponents,
-  watch: WorkWatch | undefined,
+  { watch, guard }: { readonly watch: WorkWatch | undefined; readonly guard: DefectGuard },
 ): Omit<BatchResult, 'batch'> {
   const { header, parentNumber, parentHash } = block
   const tables = components.openTables(parentNumber)
@@ -63,6 +69,7 @@ function runBatch(
     ? new WorkMeter(opened.tables, opened.txGasLimit, opened.extension !== undefined)
     : undefined
   if (watch !== undefined) meter?.reportTo(watch)
+  if (meter !== undefined) meter.guard = guard
   let tips = 0n
   const world = worldOfBlock(opened, meter, (tip, pay) => {
     tips += tip
@@ -85,7 +92,9 @@ function executeWhilePossible(
   const numbering = world.native.objects
   const receipts: UnrootedReceipt[] = []
   try {
-    for (const call of calls) {
+    repeatGuarded(world.work?.guard, () => {
+      const call = calls[receipts.length]
+      if (call === undefined) return false
       const before = objectsBefore[receipts.length]!
       numbering?.restartAfter(before)
       const receipt = executeNext(call, world)
@@ -93,14 +102,15 @@ function executeWhilePossible(
       // Stops the batch if its changes cannot be merged exactly into the block's tables. Also stops
       // if the transaction used a temporary object, such as an opened table, that an earlier
       // transaction created outside of this batch.
-      if (tables.isExact === false || (usesObjects && numbering?.hasMissed !== false)) break
+      if (tables.isExact === false || (usesObjects && numbering?.hasMissed !== false)) return false
       if (usesObjects) objects[receipts.length] = numbering!.count - before
       const at = WORK_NUMBERS * (receipts.push(receipt) - 1)
-      if (world.work === undefined) continue
+      if (world.work === undefined) return true
       work[at] = world.work.used
       work[at + 1] = world.work.tables
       work[at + 2] = world.work.storedBytes
-    }
+      return true
+    })
   } catch {
     // The error is not lost: the batch's result is discarded, and the thread that owns the block
     // executes the transaction again and throws there.

@@ -3,6 +3,7 @@
  * `docs/explanation/parallel-execution.md`.
  * @module
  */
+import { repeatGuarded } from '../defect-guard.ts'
 import type { UnrootedReceipt } from '../executable.ts'
 import { executeInOrder, executeNext, openConflicts } from '../serial.ts'
 import { ArgumentKeys } from './argument-keys.ts'
@@ -161,8 +162,15 @@ export class ParallelExecution {
   #describe({ calls, kinds, world }: Progress, costs: readonly number[]): PlannedCall[] {
     let admitted: string | undefined
     this.#learnedKeys.noteBlock()
+    // Custom contracts compute their own conflict keys, so that code needs the guard too.
+    const guard = this.#components.hasCustomCode === true ? world.work?.guard : undefined
+    const declared: ReturnType<ConflictKeys['of']>[] = []
+    repeatGuarded(guard, () => {
+      guard?.begin(declared.length)
+      return declared.push(this.#keys.of(calls[declared.length]!, world)) < calls.length
+    })
     return calls.map((call, index) => {
-      const keys = this.#keys.of(call, world)
+      const keys = declared[index]
       const kind = kinds[index]
       if (kind !== admitted && kind !== undefined && this.#profile.mayRunBeside(kind))
         admitted = kind
@@ -231,7 +239,8 @@ export class ParallelExecution {
   #executeUntil(end: number, { calls, kinds, world, receipts }: Progress): void {
     if (receipts.length === end) return
     const { objects } = world.native
-    for (let index = receipts.length, before = this.#spent(); index < end;) {
+    let [index, before] = [receipts.length, this.#spent()]
+    repeatGuarded(world.work?.guard, () => {
       const first = index
       const kind = kinds[first]
       const last = Math.min(end, first + TIMED_TOGETHER)
@@ -243,12 +252,13 @@ export class ParallelExecution {
       const after = this.#spent()
       const cost = (after - before) / (index - first)
       before = after
-      if (kind === undefined) continue
+      if (kind === undefined) return index < end
       // A time far below the function's known average gets more weight, because it shows that the
       // average came from a pause or from code that was not compiled yet.
       const weight = 2 * cost > this.#profile.costOf(kind) ? 1 : index - first
       for (let i = 0; i < weight; i++) this.#profile.noteCost(kind, cost)
-    }
+      return index < end
+    })
   }
 
   /**

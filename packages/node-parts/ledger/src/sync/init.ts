@@ -55,6 +55,7 @@ export interface SynchronizerComponents {
     | 'size'
     | 'pending'
     | 'onAdded'
+    | 'suspects'
     | 'dropForWork'
     | 'dropUnsent'
     | 'hasCppMembers'

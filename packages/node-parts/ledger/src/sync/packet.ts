@@ -44,7 +44,7 @@ const TOO_MUCH_WORK = 0x49
  * in the packet. That number follows the version field, and a packet without it says
  * that the transaction is too expensive.
  */
-const HAZARDS: readonly Hazard[] = ['undoneWrites', 'indirectAdministration', 'endsCppNodes']
+const HAZARDS: readonly Hazard[] = ['undoneWrites', 'indirectAdministration', 'endsCppNodes', 'differentResults', 'exception', 'timeout']
 /** Format version of the packet types that only bcos-ts has. */
 const VERSION = 1
 /**
@@ -138,7 +138,7 @@ export type SyncPacket =
   | { readonly type: 'proof'; readonly hash: HashText; readonly proof: Uint8Array }
   /** The sending node has dropped this transaction, because it is too expensive to execute. */
   | { readonly type: 'tooMuchWork'; readonly hash: HashText }
-  /** The sending node has dropped this transaction as unsafe. `hazard` gives the reason. */
+  /** The sending node has dropped this transaction as unsafe, or has given up on it for a defect. `hazard` gives the reason. */
   | { readonly type: 'tooMuchWork'; readonly hash: HashText; readonly hazard: Hazard }
   /** Asks which snapshots the node has. */
   | { readonly type: 'snapshotsRequest' }

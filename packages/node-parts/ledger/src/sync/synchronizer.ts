@@ -1,5 +1,4 @@
 import {
-  every,
   isBcosError,
   type Logger,
   messageOf,
@@ -14,7 +13,6 @@ import {
   DEFAULT_RULES,
   type HashText,
   type NodeId,
-  TransactionStatus,
   type VersionRules,
 } from '@bcos-ts/protocol/internal'
 import { hasOnlyBcosTs } from '@bcos-ts/protocol/internal/groups'
@@ -22,6 +20,7 @@ import {
   type CppSealers,
   type ExecutionDifference,
   type Hazard,
+  isDefect,
   P2pModule,
   type P2pMessage,
   protocolIdOf,
@@ -58,9 +57,6 @@ const ORDINARY = 0
 const LEAP_MAX_MS = 5000
 /** First byte of a packet of blocks. */
 const BLOCKS_TYPE = 3
-/** How often a sealer tells the others that the group has C++ members. That report has `NO_TRANSACTION` as its hash. */
-const CPP_REPORT_INTERVAL_MS = 2000
-const NO_TRANSACTION: HashText = '0'.repeat(64)
 
 export type { SynchronizerComponents, SynchronizerInit }
 
@@ -98,9 +94,6 @@ class GroupSynchronizer implements Synchronizer {
   #members: ReadonlySet<NodeId> = new Set()
   #connected: ReadonlySet<NodeId> = new Set()
   #unregister: (() => void) | undefined
-  #stopReporting: (() => void) | undefined
-  #stopCppReports: (() => void) | undefined
-  #stopWatching: (() => void) | undefined
 
   constructor(init: SynchronizerInit, components: SynchronizerComponents) {
     const { network, chain, timers, snapshots, random = systemRandom } = components
@@ -111,12 +104,22 @@ class GroupSynchronizer implements Synchronizer {
     this.#protocolId = protocolIdOf(init.groupId, P2pModule.sync)
     this.#rules = components.rules ?? DEFAULT_RULES
     const isRaft = (this.#isRaft = init.trustsSealers === true)
-    this.#workReports = new WorkReports(components.pool, !isRaft)
     this.#cpp = new CppMembers(init.hasCppMembers, components, this.#isBcosTsPeer)
     this.#views = new ViewSource(components, (view) => this.#onView(view))
     // Deadlines must not depend on changes of the system clock. Messages to peers contain the system clock.
     const clock = new SteadyClock(components.clock, { leapMaxMs: LEAP_MAX_MS })
     const shared = { ...components, clock, wallClock: components.clock, random, logger, isRaft }
+    this.#workReports = new WorkReports({
+      ...shared,
+      cpp: this.#cpp,
+      allowsCpp: () => !hasOnlyBcosTs(chain, this.#rules),
+      view: () => this.#views.view,
+      send: (to, report) =>
+        this.#send(
+          [...to].filter((id) => this.#members.has(id) && this.#readsExtensions(id)),
+          encodeSyncPacket({ type: 'tooMuchWork', ...report }),
+        ),
+    })
     this.#headProof = new HeadProof(shared, (hash) => this.#requestProof([...this.#members], hash))
     this.#blocks = this.#createBlocks(init, shared)
     const { mayServe = () => true, written = new WrittenBlocks() } = components
@@ -201,13 +204,7 @@ class GroupSynchronizer implements Synchronizer {
     this.#unregister = this.#components.network.register(this.#protocolId, (message, from) =>
       this.#receive(message, from),
     )
-    this.#stopReporting = this.#components.pool.onDroppedForWork((hash) =>
-      this.#reportWork(hash, this.#connected),
-    )
-    this.#stopWatching = this.#components.pool.budget?.onTooSlow((hash) => this.#reportSlow(hash))
-    this.#stopCppReports = every(this.#components.timers, CPP_REPORT_INTERVAL_MS, () =>
-      this.#reportCpp(),
-    )
+    this.#workReports.start()
     this.#blocks.start()
     if (this.#join !== undefined) {
       this.#blocks.submit({ type: 'held', isHeld: true })
@@ -221,9 +218,7 @@ class GroupSynchronizer implements Synchronizer {
 
   async stop(): Promise<void> {
     this.#unregister?.()
-    this.#stopReporting?.()
-    this.#stopWatching?.()
-    this.#stopCppReports?.()
+    this.#workReports.stop()
     this.#views.stop()
     this.#gossip.stop()
     this.#server.stop()
@@ -265,6 +260,8 @@ class GroupSynchronizer implements Synchronizer {
     const { pool } = this.#components
     const { self, consensusNodes } = this.#views.view
     const isFatal = hazard === 'endsCppNodes'
+    // One machine can be the cause of a defect, so the sealers decide on it.
+    if (isDefect(hazard)) return
     if (!isFatal && (this.#isRaft || this.cppSealers() !== 'some')) return
     const cancels = !this.#isRaft && consensusNodes.includes(self) && this.cppSealers() !== 'none'
     if (cancels) pool.dropForWork(hash, hazard)
@@ -317,41 +314,6 @@ class GroupSynchronizer implements Synchronizer {
   /** Whether a peer runs bcos-ts, and so reads its additional packets. Nodes that do not vote show that only in their status. */
   #readsExtensions(id: NodeId): boolean {
     return this.#marked.get(id)?.isMarked === true || this.#isBcosTsPeer(id)
-  }
-
-  /** Reports a slow transaction, unless a C++ leader would propose it anyway. Machines differ, so a drop needs several reports. */
-  #reportSlow(hash: HashText): void {
-    const { self, consensusNodes } = this.#views.view
-    if (this.#cpp.isAmong(consensusNodes)) return
-    this.#reportWork(hash, this.#connected)
-    this.#workReports.note({ hash }, self, consensusNodes)
-  }
-
-  /** Tells the members that C++ nodes exist. A sealer that has not met them would propose blocks that this one refuses. */
-  #reportCpp(): void {
-    if (this.hasCppMembers()) this.#reportWork(NO_TRANSACTION, this.#connected, 'endsCppNodes')
-  }
-
-  #onWorkReport(report: { readonly hash: HashText; readonly hazard?: Hazard }, from: NodeId): void {
-    const { hash, hazard } = report
-    const { chain, pool } = this.#components
-    const { consensusNodes } = this.#views.view
-    const isPossible = hazard !== 'endsCppNodes' || !hasOnlyBcosTs(chain, this.#rules)
-    if (hazard !== undefined && isPossible && consensusNodes.includes(from))
-      pool.noteHazard(hash, hazard)
-    if (hash !== NO_TRANSACTION) this.#workReports.note(report, from, consensusNodes)
-  }
-
-  #reportWork(
-    hash: HashText,
-    to: Iterable<NodeId>,
-    hazard = this.#components.pool.workRefusalOf(hash)?.hazard,
-  ): void {
-    const { self, consensusNodes } = this.#views.view
-    if (!consensusNodes.includes(self)) return
-    const isReader = (id: NodeId): boolean => this.#members.has(id) && this.#readsExtensions(id)
-    const report = encodeSyncPacket({ type: 'tooMuchWork', hash, ...(hazard && { hazard }) })
-    this.#send([...to].filter(isReader), report)
   }
 
   #send(to: readonly NodeId[], payload: Uint8Array, packetType: number = ORDINARY): void {
@@ -450,28 +412,18 @@ class GroupSynchronizer implements Synchronizer {
     if (proof !== undefined) this.#send([to], encodeSyncPacket({ type: 'proof', hash, proof }))
   }
 
-  /** Repeats the reports on dropped transactions that a peer still announces, because it has missed them. */
-  #repeatWorkReports(announced: readonly HashText[], to: NodeId): void {
-    for (const hash of announced) {
-      // Skips transactions that may be sent again: those dropped only for a nonce gap, and those whose refusal has expired.
-      const { status, hasEnded = false } = this.#components.pool.workRefusalOf(hash) ?? {}
-      if (status !== undefined && status !== TransactionStatus.invalidNonce && !hasEnded)
-        this.#reportWork(hash, [to])
-    }
-  }
-
   #dispatchOfMember(packet: MembersPacket, message: P2pMessage, from: NodeId): void {
     switch (packet.type) {
       case 'transactions':
       case 'signedTransactions':
         return this.#gossip.onTransactions(from, packet, message)
       case 'transactionsStatus':
-        this.#repeatWorkReports(packet.hashes, from)
+        this.#workReports.onAnnounced(packet.hashes, from)
         return this.#gossip.onMentioned(from, packet.hashes)
       case 'transactionsRequest':
         return this.#gossip.onRequested(from, packet.hashes)
       case 'tooMuchWork':
-        return this.#onWorkReport(packet, from)
+        return this.#workReports.onReport(packet, from)
       case 'rowsRequest':
         return this.#rows.request(from, packet)
       case 'snapshots':

@@ -1,6 +1,7 @@
 import type { Clock, Logger, Metrics, Timers } from '@bcos-ts/common'
 import type { CryptoSuite, HashText, Transaction } from '@bcos-ts/protocol'
-import type { BlockStore, CppSealers, ImportResult, TxPool } from '@bcos-ts/protocol/internal/ports'
+import type { SoloResult } from '@bcos-ts/protocol/internal/parts'
+import type { BlockStore, CppSealers, Defect, ImportResult, TxPool } from '@bcos-ts/protocol/internal/ports'
 import type { EthereumChain, LeastGas } from './ethereum-rules.ts'
 import type { SenderRules } from './sender-rules.ts'
 import type { ShareOptions } from './shares/options.ts'
@@ -26,6 +27,12 @@ export interface TxPoolInit {
    */
   readonly shares?: Partial<ShareOptions> | undefined
 }
+
+/** Executes a transaction alone on the latest state, to see whether it has the suspected defect. `nowMs` is the time of its block. */
+export type SoloRunner = (
+  transaction: Transaction,
+  terms: { readonly defect: Defect; readonly timeLimitMs: number; readonly nowMs: number },
+) => Promise<SoloResult | undefined>
 
 /** What a pool needs to check transactions and to let them expire. */
 export interface TxPoolComponents extends SenderRules {
@@ -62,6 +69,8 @@ export interface TxPoolComponents extends SenderRules {
    * leaders, so the pool does not blame a leader for leaving them out of a block.
    */
   readonly isBehind?: (() => boolean) | undefined
+  /** Without it, or without a result, a suspect is proposed in a block of its own at once. */
+  readonly runSolo?: SoloRunner | undefined
   /** Loads the rows that the checks of these transactions read. */
   readonly prefetch?: TxPool['prefetch'] | undefined
   /** Computes the minimum gas of an Ethereum transaction. If given, a transaction with too little gas is refused at once. */

@@ -75,6 +75,24 @@ export const SEALER_REFUSALS: Readonly<Record<Hazard | 'work', ImportResult>> = 
     reason:
       'TransactionAdministersIndirectly: a contract that it calls would administer the group with the rights of the sender; call native contracts directly',
   },
+  differentResults: {
+    hazard: 'differentResults',
+    status: Status.gasOverflow,
+    reason:
+      'TransactionDefective: sealers get different results for it; a contract that it calls must not use the clock, randomness or memory outside of its state',
+  },
+  exception: {
+    hazard: 'exception',
+    status: Status.gasOverflow,
+    reason:
+      'TransactionDefective: its execution ends with an error that no receipt can hold, such as a stack overflow; the log of a sealer has the error',
+  },
+  timeout: {
+    hazard: 'timeout',
+    status: Status.gasOverflow,
+    reason:
+      'TransactionDefective: its execution does not end within consensus_timeout; split it, or raise that system parameter',
+  },
 }
 
 const OF_SEALERS: ReadonlySet<ImportResult | undefined> = new Set(Object.values(SEALER_REFUSALS))

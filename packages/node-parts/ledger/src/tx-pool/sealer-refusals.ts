@@ -6,18 +6,20 @@
 import { type Clock, Emitter, type Logger } from '@bcos-ts/common/internal'
 import type { Block, HashText, Transaction } from '@bcos-ts/protocol'
 import { isHeartbeat } from '@bcos-ts/protocol/internal/ethereum'
-import type { Hazard, ImportResult } from '@bcos-ts/protocol/internal/ports'
+import { type Hazard, type ImportResult, isDefect } from '@bcos-ts/protocol/internal/ports'
 import { Cancellations, type CancellationsParts } from './cancellations.ts'
 import { Disputes } from './disputes.ts'
 import type { Dropped } from './dropped.ts'
 import { PoolResult, SEALER_REFUSALS } from './results.ts'
 import type { Shares } from './shares/shares.ts'
+import type { SuspectTransactions } from './suspects/suspects.ts'
 
 interface SealerRefusalsParts extends CancellationsParts {
   readonly clock: Clock
   readonly logger: Logger
   readonly dropped: Dropped
   readonly shares: Shares | undefined
+  readonly suspects: SuspectTransactions
   readonly isHeadInDoubt: (hash: HashText) => boolean
   readonly get: (hash: HashText) => Transaction | undefined
   /** Removes a waiting transaction, and tells its sender why. */
@@ -119,12 +121,17 @@ export class SealerRefusals {
   }
 
   /**
-   * Logs that a transaction is dropped. If it was too expensive to execute, also blocks new
+   * Logs that a transaction is dropped. If it was too expensive or defective, also blocks new
    * submissions of its sender for a while, and returns the time at which that pause ends.
    */
   #noteRefusal(hash: HashText, hazard: Hazard | undefined): number | undefined {
     const waiting = this.#parts.get(hash)
     const sender = waiting?.sender(this.#parts.suite) ?? 'unknown'
+    if (isDefect(hazard) && waiting !== undefined) {
+      const pausedUntilMs = this.#parts.shares?.pause(waiting, sender)
+      this.#parts.suspects.noteDrop(waiting, hazard, pausedUntilMs)
+      return pausedUntilMs
+    }
     if (hazard !== undefined) {
       this.#parts.logger.warn('An unsafe transaction is dropped', { hash, sender, hazard })
       return undefined

@@ -26,13 +26,14 @@ import type { TxPoolComponents, TxPoolInit } from './init.ts'
 import { refusalOfLength } from './length.ts'
 import type { Fingerprint } from './nonce-segment.ts'
 import { NonceWindow } from './nonce-window.ts'
-import { isSealerRefusal, PoolResult } from './results.ts'
+import { isSealerRefusal, PoolResult, SEALER_REFUSALS } from './results.ts'
 import { SealerRefusals } from './sealer-refusals.ts'
 import { type Queued, SenderQueues } from './sender-queues.ts'
 import { standingOf } from './sender-rules.ts'
 import type { Share } from './shares/share.ts'
 import { Shares } from './shares/shares.ts'
 import { fillInOrder } from './shares/turns.ts'
+import { SuspectTransactions } from './suspects/suspects.ts'
 import { SWEEP_PERIOD_MS, Sweeper } from './sweeper.ts'
 import { Validity } from './validity.ts'
 import { type OutcomeListener, tell, Waiting } from './waiting.ts'
@@ -56,6 +57,7 @@ export function createTxPool(init: TxPoolInit, components: TxPoolComponents): Ru
 
 class MemoryTxPool implements RunningTxPool {
   readonly budget: BlockBudget | undefined
+  readonly suspects: SuspectTransactions
   readonly #components: TxPoolComponents
   readonly #logger: Logger
   readonly #validity: Validity
@@ -99,18 +101,28 @@ class MemoryTxPool implements RunningTxPool {
         hasCppMembers: () => this.hasCppMembers(),
       })
     this.budget = this.#shares?.budget
+    this.suspects = new SuspectTransactions({
+      ...shared,
+      wallClock: components.clock,
+      get: (hash) => this.get(hash),
+      pending: () => this.pending(),
+    })
     const held = { waiting: this.#waiting, validity: this.#validity, shares: this.#shares }
     this.#expiry = { ...held, components, expirationMs: init.expirationMs ?? 600_000 }
     this.#sweeper = new Sweeper({
       terms: this.#expiry,
       logger: this.#logger,
-      drop: (transaction, reason) => this.#drop(transaction, reason),
+      drop: (transaction, reason) => {
+        const defect = this.suspects.defectOf(transaction)
+        this.#drop(transaction, defect === undefined ? reason : SEALER_REFUSALS[defect])
+      },
     })
     this.#refusals = new SealerRefusals({
       ...shared,
       ...held,
       cppSealers: components.cppSealers ?? (() => 'none'),
       isHeadInDoubt: components.isHeadInDoubt ?? (() => false),
+      suspects: this.suspects,
       used: this.#used,
       dropped: this.#dropped,
       get: (hash) => this.get(hash),
@@ -125,6 +137,7 @@ class MemoryTxPool implements RunningTxPool {
 
   stop(): void {
     this.#stopSweeping?.()
+    this.suspects.stop()
     this.#unsubscribe()
   }
 
@@ -188,11 +201,11 @@ class MemoryTxPool implements RunningTxPool {
     return this.#refusals.cancellations.fill(
       limit,
       this.#refusals.withPostponed(except),
-      (...rest) => this.#choose(...rest, bytesMax),
+      (...rest) => this.suspects.fill((batch) => this.#choose(...rest, bytesMax, batch)),
     )
   }
 
-  #choose(limit: number, except: ReadonlySet<HashText>, bytesMax: number): readonly Transaction[] {
+  #choose(limit: number, except: ReadonlySet<HashText>, bytesMax: number, batch: ReadonlySet<HashText> | undefined): readonly Transaction[] {
     const waiting = this.#waiting
     // The shares may ask for a slot twice.
     const stale = new Map<Slot, [Transaction, ImportResult]>()
@@ -207,6 +220,7 @@ class MemoryTxPool implements RunningTxPool {
       if (reason !== undefined) return void stale.set(slot, [waiting.transaction(slot), reason])
       const queued = waiting.extras(slot)?.queued
       const next = queued ? this.#nextInPlaceOf(queued, counters) : waiting.transaction(slot)
+      if (next && batch?.has(next.hashText) === false) return undefined
       return next && except.size > 0 && except.has(next.hashText) ? undefined : next
     }
     const request = { limit, bytesMax, take }
@@ -216,6 +230,7 @@ class MemoryTxPool implements RunningTxPool {
   }
 
   removeMined(block: Block, blockHash: Uint8Array): void {
+    this.suspects.noteBlock(block)
     if (this.#shares === undefined) this.#remove(block, blockHash)
     else this.#shares.settle(block, blockHash, () => this.#remove(block, blockHash))
     this.#refusals.cancellations.settle()
@@ -345,6 +360,7 @@ class MemoryTxPool implements RunningTxPool {
     if (share !== undefined && 'status' in share) return share
     const slot = this.#waiting.add(transaction, nonce, nowMs, onOutcome)
     this.#place(slot, share, standing.fee, queued)
+    this.suspects.noteAdded(transaction, nowMs)
     for (const { listener } of this.#added) listener(transaction, from)
     return PoolResult.imported
   }
@@ -436,6 +452,7 @@ class MemoryTxPool implements RunningTxPool {
     const { refusedMs, queued } = this.#waiting.extras(slot) ?? {}
     const transaction = this.#waiting.transaction(slot)
     if (refusedMs !== undefined || isHeartbeat(transaction)) return false
+    if (this.suspects.isHeld(transaction)) return false
     if (this.#refusals.cancellations.has(transaction.hashText)) return false
     return queued === undefined || !this.#queues.isGapped(queued)
   }
@@ -481,6 +498,7 @@ class MemoryTxPool implements RunningTxPool {
     const extras = this.#waiting.extras(slot)
     if (extras?.queued !== undefined) this.#queues.remove(extras.queued)
     this.#shares?.remove(slot, extras?.fee)
+    this.suspects.noteRemoved(this.#waiting.transaction(slot))
     return this.#waiting.remove(slot)
   }
 }

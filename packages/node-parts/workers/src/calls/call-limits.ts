@@ -5,7 +5,7 @@
  */
 import { getHeapStatistics, setFlagsFromString } from 'node:v8'
 import { runInNewContext } from 'node:vm'
-import { type Clock, monotonicClock } from '@bcos-ts/common/internal'
+import { type Clock, INTERRUPTED, monotonicClock, runInterruptibly } from '@bcos-ts/common/internal'
 import { CallTooLargeError, CallTooLongError } from '@bcos-ts/executor/internal'
 import { createDeadline, type Deadline, type StorageSnapshot } from '@bcos-ts/protocol/ports'
 
@@ -17,6 +17,8 @@ const MIB = 1_048_576
 export const CHECK_GAS = 20_000
 const CHECK_READS = 16
 const MEASURE_MS = 2
+/** Code that checks no deadline, such as a native contract, is interrupted this long after the time limit. */
+const INTERRUPT_AFTER_MS = 250
 /** The clock is ignored before this check. So little work is slow only when it is new, or the machine is busy. */
 export const CHECKS_MIN = 4
 
@@ -56,7 +58,10 @@ export function runWithin<T>(
     if (growth() > bytesMax) throw (failure = new CallTooLargeError(memoryMiB, MEMORY_LIMIT_KEY))
   }
   try {
-    return work(createDeadline(CHECK_GAS, check))
+    const deadline = createDeadline(CHECK_GAS, check)
+    const result = runInterruptibly(limitMs + INTERRUPT_AFTER_MS, () => work(deadline))
+    if (result === INTERRUPTED) throw new CallTooLongError(limitMs, CALL_LIMIT_KEY)
+    return result
   } catch (error) {
     // Tables wrap the errors of their storage.
     throw failure ?? error

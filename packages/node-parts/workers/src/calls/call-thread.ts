@@ -23,7 +23,7 @@ const IDLE_MS = 3_600_000
 /** Under a flood, the client of a call that has waited longer has given up, or has gone. */
 const WAIT_MS = 8000
 /**
- * Additional time for operations that cannot be interrupted, such as native contracts, before the thread is terminated.
+ * Additional time for operations outside of JavaScript, which cannot be interrupted, before the thread is terminated.
  */
 const GRACE_MS = 2000
 /** Time until a committed block is visible to all threads. */

@@ -18,6 +18,7 @@ import { type InspectedState, inspectUntil, sourceOf } from '../lanes/inspected-
 import type { CallState, LaneThreadData } from '../lanes/lane.ts'
 import { CallScheduler } from './call-scheduler.ts'
 import { CallThreads } from './call-threads.ts'
+import { SoloThread } from './solo-thread.ts'
 
 /** Less than the time limit of clients. */
 const LIMIT_MS = 8000
@@ -59,6 +60,8 @@ export interface InspectedChain extends InspectedState {
 export interface Inspecting {
   /** Present when the parts have `inspected`. */
   readonly inspector?: StateInspector | undefined
+  /** Present when calls have threads. */
+  readonly runSolo?: SoloThread['run'] | undefined
 }
 
 /** Answers the read-only calls of a group's clients. */
@@ -76,6 +79,7 @@ export function openCalls(
     entry &&
     thread &&
     new CallThreads({ ...init, thread, entry, limitMs }, { clock, timers, logger })
+  const solo = entry && thread && new SoloThread({ thread, entry }, { chain: store, clock, timers, logger })
   const scheduler = new CallScheduler({ ...init, threads, limitMs }, clock)
   return {
     call: (request, client = '') =>
@@ -89,7 +93,8 @@ export function openCalls(
       }),
     inspector: inspected && inspectorOn(scheduler, inspected),
     start: () => {},
-    stop: () => threads?.stop(),
+    runSolo: solo?.run.bind(solo),
+    stop: async () => void (await Promise.all([threads?.stop(), solo?.stop()])),
   }
 }
 

@@ -5,6 +5,7 @@
 import type { Inspection, InspectionResult } from '@bcos-ts/executor/internal'
 import type { BlockHeader, VersionRules } from '@bcos-ts/protocol'
 import type { LentCells } from '@bcos-ts/protocol/internal/cells'
+import type { NextPlace, SoloResult } from '@bcos-ts/protocol/internal/parts'
 import type { CallRequest, CallResult, SuiteName, TableKey } from '@bcos-ts/protocol/internal/ports'
 
 /** Initial data of a thread. */
@@ -39,6 +40,12 @@ export interface CallJob {
   readonly memoryMiB?: number | undefined
 }
 
+/** The solo run of an encoded transaction. */
+export interface SoloJob extends NextPlace {
+  readonly raw: Uint8Array
+  readonly timeLimitMs: number
+}
+
 /** What a call has read, if the rows are on a database server. */
 export interface RemoteReads {
   readonly reads?: number | undefined
@@ -62,6 +69,7 @@ export interface Lane {
 /** The threads of `openLane` have these functions too. */
 export interface InspectingLane extends Lane {
   inspect(job: Inspection, limitMs: number, memoryMiB?: number): CallAnswer<InspectionResult>
+  runSolo(job: SoloJob): CallAnswer<SoloResult>
   /** Brings rows of a database server into the cache of this thread. */
   prefetch(keys: readonly TableKey[], limitMs: number): CallAnswer<void>
   /** The id of the thread on Linux, which gives each thread its own priority. */

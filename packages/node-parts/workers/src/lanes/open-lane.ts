@@ -8,12 +8,14 @@ import { fromHex, isBcosError } from '@bcos-ts/common'
 import type { Served } from '@bcos-ts/common/internal/threads'
 import {
   callAt,
+  createBlockExecutor,
   type Inspection,
   type InspectionResult,
   type LaneComponents,
   runLaneJob,
 } from '@bcos-ts/executor/internal'
-import { SystemTableName } from '@bcos-ts/protocol/internal'
+import { decodeTransaction, SystemTableName } from '@bcos-ts/protocol/internal'
+import { runSolo, type SoloResult } from '@bcos-ts/protocol/internal/parts'
 import type { LentCells } from '@bcos-ts/protocol/internal/cells'
 import {
   type Deadline,
@@ -28,7 +30,7 @@ import { ReadCache } from '@bcos-ts/storage-crud/internal/read-cache'
 import { type CallLimits, runWithin, selectWithin } from '../calls/call-limits.ts'
 import { withGuessedReads } from '../calls/guessed-reads.ts'
 import { inspectUntil, sourceOf } from './inspected-state.ts'
-import { type CallAnswer, type CallJob, type InspectingLane, type Lane, takeUnit } from './lane.ts'
+import { type CallAnswer, type CallJob, type InspectingLane, type Lane, type SoloJob, takeUnit } from './lane.ts'
 import { withCachedSystemRows } from './system-rows.ts'
 
 /** Reading the rows of an embedded database again costs less than following many full blocks. */
@@ -121,6 +123,20 @@ class LaneServer implements InspectingLane {
     })
   }
 
+  runSolo({ raw, ...terms }: SoloJob): CallAnswer<SoloResult> {
+    const { world } = this.#init
+    const executor = createBlockExecutor({
+      ...world,
+      chain: { head: () => terms.head, hashOf: (number) => this.#hashOf(number) },
+      openTables: (parentNumber) => this.#openTables(parentNumber, (view) => view),
+    })
+    return this.#timed({ limitMs: Infinity }, () => {
+      this.#view = this.#init.reader.latest()
+      if (this.#view.committedBlock() !== terms.head.number) throw new Overtaken(terms.head.number)
+      return runSolo(executor, decodeTransaction(raw, world.suite), terms)
+    })
+  }
+
   prefetch(keys: readonly TableKey[], limitMs: number): CallAnswer<void> {
     return this.#timed({ limitMs }, (deadline) => {
       this.#view = this.#init.reader.latest()
@@ -155,6 +171,7 @@ class LaneServer implements InspectingLane {
       if (isBcosError(error, 'EXECUTOR_CALL_TOO_LONG')) return { type: 'tooLong' }
       throw error
     } finally {
+      this.#cache.abandonGuesses()
       this.#closeView()
     }
   }

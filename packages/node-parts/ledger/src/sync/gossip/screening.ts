@@ -22,13 +22,8 @@ import {
   type Logger,
   messageOf,
 } from '@bcos-ts/common/internal'
-import {
-  type Address,
-  type HashText,
-  type Transaction,
-  ZERO_HASH,
-} from '@bcos-ts/protocol/internal'
-import { namesTransaction } from '@bcos-ts/protocol/internal/parts'
+import type { Address, HashText, Transaction } from '@bcos-ts/protocol'
+import { blockAfter, consensusTimeoutMsOf, namesTransaction } from '@bcos-ts/protocol/internal/parts'
 import type {
   Hazard,
   UnsafeTransaction,
@@ -360,19 +355,15 @@ export class Screening {
     const { chain, executor, clock, wallClock } = this.#host
     const watch = batchDeadline(clock, repeated)
     const onMissingContract = lacking && ((index: number) => void lacking.add(transactions[index]!))
-    const header = {
-      ...chain.head(),
-      number: chain.height() + 1,
-      parentHash: chain.headHash(),
-      timestamp: BigInt(Math.floor(wallClock.nowMs())),
-      receiptsRoot: ZERO_HASH,
-      extraData: [],
-    }
+    const place = { head: chain.head(), headHash: chain.headHash(), nowMs: wallClock.nowMs() }
     try {
-      executor.execute(
-        { header, transactions, receipts: [], signatures: [] },
-        { isWorkLimited: true, hasCppMembers: true, watch, onMissingContract },
-      )
+      executor.execute(blockAfter(place, transactions), {
+        isWorkLimited: true,
+        timeLimitMs: consensusTimeoutMsOf(chain),
+        hasCppMembers: true,
+        watch,
+        onMissingContract,
+      })
       return undefined
     } catch (error) {
       if (isBcosError(error) && namesTransaction(error)) return error.details

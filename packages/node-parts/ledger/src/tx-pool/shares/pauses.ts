@@ -60,7 +60,7 @@ export class Pauses {
     const seconds = Math.ceil((pause.untilMs - nowMs) / 1000)
     return {
       status: TransactionStatus.txPoolIsFull,
-      reason: `SenderPaused: transaction 0x${pause.hash} of this account needed too much work, send again in ${seconds} s`,
+      reason: `SenderPaused: transaction 0x${pause.hash} of this account needed too much work or was defective, send again in ${seconds} s`,
     }
   }
 }

@@ -1,0 +1,26 @@
+/**
+ * Tells the pool of a proposal for which sealers have signed different results (protocol/defective-transactions §3).
+ * @module
+ */
+import { voteBinding } from '../pbft/binding.ts'
+import { differingVotes, largestAgreement } from '../pbft/split-votes.ts'
+import type { PbftState } from '../pbft/state.ts'
+import type { PbftHost } from './host.ts'
+
+/** Call this with the last state of a view that has ended without a commit. */
+export function reportDisagreement(
+  state: PbftState,
+  { pool, suite }: Pick<PbftHost, 'pool' | 'suite'>,
+): void {
+  const { round, committee } = state
+  const block = round?.proposal.block
+  if (round === undefined || block === undefined) return
+  // Only the binding shows that a vote is for the same proposal. A leader may have sent each sealer another one.
+  const differing = differingVotes(state).filter(
+    ({ hash, bond }) =>
+      bond === voteBinding('sign', { proposal: round.proposal.hash, executed: hash }, suite),
+  )
+  // If a quorum agrees on another result, this node is the one that differs.
+  if (differing.length === 0 || largestAgreement(state) >= committee.quorum) return
+  pool.suspects?.noteDisagreement(block.transactions, differing.length > committee.maxFaulty)
+}
