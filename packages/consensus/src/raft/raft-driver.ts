@@ -1,13 +1,6 @@
 import { type Clock, isBcosError, type Logger, SteadyClock, toHex } from '@bcos-ts/common/internal'
 import type { Block, NodeId } from '@bcos-ts/protocol'
-import {
-  type ConsensusStatus,
-  P2pModule,
-  protocolIdOf,
-  type SyncedBlockCheck,
-  type SyncedBlockEvidence,
-  type SyncedBlockVerdict,
-} from '@bcos-ts/protocol/ports'
+import type { ConsensusStatus, SyncedBlockCheck, SyncedBlockEvidence, SyncedBlockVerdict } from '@bcos-ts/protocol/ports'
 import { Attendance } from '../attendance.ts'
 import { isSameCommittee, isSealer, NOT_A_SEALER } from '../committee.ts'
 import { viewChain } from '../driver/chain-view.ts'
@@ -19,30 +12,20 @@ import { WorkLoop } from '../driver/work-loop.ts'
 import { HostFailedError } from '../errors.ts'
 import { createSyncedBlocks } from '../synced-blocks/synced-blocks.ts'
 import { Abstention, pollOf } from './abstention.ts'
-import { encodeForPeers } from './codec.ts'
+import { Checks } from './checks.ts'
 import { Handover } from './handover.ts'
-import { heartbeatsOf } from './heartbeats.ts'
 import { RAFT_DEFAULTS, type RaftHost, type RaftOptions } from './host.ts'
 import { readRaftPacket } from './incoming.ts'
 import { assertRaftStep } from './invariants.ts'
-import { Keepalive } from './keepalive.ts'
-import { KnownSequences } from './known-sequences.ts'
 import { isTurnToSealRaft } from './leading.ts'
-import type { RaftMessage } from './messages.ts'
-import { encodeRaftRecord, newestRaftRecord, withoutImpossibleTerm } from './record.ts'
+import { withoutImpossibleTerm } from './record.ts'
 import { RaftSealer } from './sealer.ts'
+import { othersOf, PACKET_TYPE, RaftSender } from './sender.ts'
 import type { Chance, DurableRaft, RaftEffect, RaftEvent, RaftState } from './state.ts'
 import { raftStatusOf, standingOf } from './status.ts'
 import { raftStep, startRaft } from './step.ts'
-import { HEARTBEAT_MS, raftDeadlineMs } from './timing.ts'
-
-const PACKET_TYPE = 0
-/** The delay of a check of the links from which this node counts as having been busy or suspended. */
-const LATE_MS = 100
-/** How long an overload may last before this node gives up the lead. A shorter one is not worth an election. */
-const OVERLOAD_MAX_MS = 3000
-/** How many sequence numbers a node skips after a loss of votes: more than the lost records can have had. */
-const SEQUENCE_GAP = 2 ** 32
+import { raftDeadlineMs } from './timing.ts'
+import { VoteWriter } from './vote-writer.ts'
 
 type Effect<T extends RaftEffect['type']> = Extract<RaftEffect, { readonly type: T }>
 
@@ -59,7 +42,9 @@ export class RaftDriver implements BuiltInEngine {
   readonly type = 'raft'
   readonly #host: RaftHost
   readonly #sealer: RaftSealer
-  readonly #keepalive: Keepalive
+  readonly #sender: RaftSender
+  readonly #votes: VoteWriter
+  readonly #checks: Checks
   readonly #handover: Handover
   readonly #step: typeof raftStep
   readonly #logger: Logger
@@ -70,9 +55,6 @@ export class RaftDriver implements BuiltInEngine {
   readonly #sync: SyncView
   readonly #synced: SyncedBlockCheck
   #state: RaftState | undefined
-  #sequence = 0
-  #sequenceAtCheck = 0
-  #known = new KnownSequences()
   #abstention: Abstention | undefined
   #subscriptions: readonly (() => void)[] = []
   #isHeadDue = false
@@ -80,9 +62,6 @@ export class RaftDriver implements BuiltInEngine {
   /** A sealer that has said that it stops. */
   #gone: NodeId | undefined
   #sealAtMs = Infinity
-  /** Time of the next check for messages that are still arriving. */
-  #checkAtMs = 0
-  #overloadedSinceMs: number | undefined
 
   constructor(init: RaftDriverInit) {
     this.#host = init.host
@@ -99,10 +78,12 @@ export class RaftDriver implements BuiltInEngine {
       clock: this.#clock,
       logger: this.#logger,
     })
-    this.#keepalive = new Keepalive(init.host.timers, (to, message) => this.#send(to, message))
+    this.#votes = new VoteWriter(init.host)
+    this.#sender = new RaftSender(init.host, () => this.#votes.known.encode(this.#state?.committee.sealers ?? []))
+    this.#checks = new Checks(init.host, () => this.#moment())
     this.#handover = new Handover({
       isConnected: (id) => this.#host.network.isConnected(id),
-      storesVotes: (id) => this.#known.of(id) > 0,
+      storesVotes: (id) => this.#votes.known.of(id) > 0,
       cppSealers: () => this.#host.sync.status().mixedRaft?.cppSealers ?? [],
     })
     this.#loop = new WorkLoop({
@@ -112,7 +93,7 @@ export class RaftDriver implements BuiltInEngine {
       deadlineMs: () =>
         this.#state === undefined || this.#sync.isHalted() || !isSealer(this.#state.committee)
           ? Infinity
-          : Math.min(raftDeadlineMs(this.#state), this.#sealAtMs, this.#checkAtMs),
+          : Math.min(raftDeadlineMs(this.#state), this.#sealAtMs, this.#checks.atMs),
       onDeadline: () => {
         this.#isTickDue = true
       },
@@ -125,25 +106,20 @@ export class RaftDriver implements BuiltInEngine {
     if (this.#loop.isStopping && !(await this.#loop.mayRestart())) return
     if (this.#state !== undefined) return
     const host = this.#host
-    const record = newestRaftRecord(host.votes.restore(), host.suite)
-    this.#sequence = record?.sequence ?? 0
-    this.#known = new KnownSequences()
-    this.#known.merge(record?.sequences)
-    this.#known.raise(host.self, this.#sequence)
-    this.#known.hasNews = false
+    const kept = this.#votes.restore()
     this.#abstention = undefined
-    const repaired = record && withoutImpossibleTerm(record.kept)
-    const state = this.#startFrom(repaired ?? record?.kept)
+    const repaired = kept && withoutImpossibleTerm(kept)
+    const state = this.#startFrom(repaired ?? kept)
     if (repaired !== undefined) this.#onLostVotes(state, 'it has dropped an impossible term')
     this.#subscriptions = [
-      host.network.register(this.#protocolId, (message, from) => this.#receive({ message, from })),
+      host.network.register(this.#sender.protocolId, (message, from) => this.#receive({ message, from })),
       host.pool.onAdded(() => this.#tick()),
       host.onStopped?.((id) => {
         this.#gone = id
         this.#loop.wake()
       }) ?? (() => {}),
     ]
-    this.#checkAtMs = this.#clock.nowMs() + HEARTBEAT_MS
+    this.#checks.postpone(this.#clock.nowMs())
     this.#isTickDue = true
     await this.#loop.start()
   }
@@ -174,10 +150,6 @@ export class RaftDriver implements BuiltInEngine {
   onBlockCommitted(): void {
     this.#isHeadDue = true
     this.#loop.wake()
-  }
-
-  get #protocolId(): number {
-    return protocolIdOf(this.#host.groupId, P2pModule.raft)
   }
 
   #moment(): Chance {
@@ -225,7 +197,7 @@ export class RaftDriver implements BuiltInEngine {
     }
     if (this.#isTickDue) {
       this.#isTickDue = false
-      return this.#onTick()
+      return this.#onTick(state)
     }
     const incoming = this.#inbox.shift()
     if (incoming !== undefined) return this.#onMessage(state, incoming)
@@ -254,15 +226,11 @@ export class RaftDriver implements BuiltInEngine {
       await this.#submit({ type: 'vacancy', leader: undefined, ...this.#moment() })
   }
 
-  async #onTick(): Promise<void> {
+  async #onTick(state: RaftState): Promise<void> {
     if (this.#sync.isHalted()) return
     if (this.#abstention !== undefined) return this.#abstain(this.#abstention)
-    const isCheckDue = this.#clock.nowMs() >= this.#checkAtMs
-    if (isCheckDue) {
-      await this.#checkLinks()
-      await this.#checkLoad()
-      await this.#checkAnnounced()
-    }
+    const isCheckDue = this.#clock.nowMs() >= this.#checks.atMs
+    if (isCheckDue) for (const event of this.#checks.run(state)) await this.#submit(event)
     if (this.#state !== undefined && this.#clock.nowMs() >= raftDeadlineMs(this.#state))
       await this.#submit({ type: 'timer', ...this.#moment() })
     await this.#checkHandover(isCheckDue)
@@ -273,40 +241,8 @@ export class RaftDriver implements BuiltInEngine {
     if (proposal !== undefined)
       await this.#submit({ type: 'sealed', term, proposal, ...this.#moment() })
     // This write comes last: the next check extends the deadlines by its time, so a slow disk causes no election.
-    if (isCheckDue) await this.#storeSequences()
-  }
-
-  /** Tells the protocol why members may seem silent: this node has not listened, or their messages are still arriving. */
-  async #checkLinks(): Promise<void> {
-    const moment = this.#moment()
-    const afterMs = moment.nowMs - this.#checkAtMs
-    this.#checkAtMs = moment.nowMs + HEARTBEAT_MS
-    if (afterMs > LATE_MS) await this.#submit({ type: 'resumed', afterMs, ...moment })
-    const sealers = this.#state?.committee.sealers ?? []
-    const { network } = this.#host
-    const from = [...sealers.keys()].filter((i) => network.isReceiving(sealers[i]!))
-    if (from.length > 0) await this.#submit({ type: 'receiving', from, ...moment })
-  }
-
-  async #checkLoad(): Promise<void> {
-    const nowMs = this.#clock.nowMs()
-    const hasOthers = (this.#state?.committee.sealers.length ?? 0) > 1
-    const isOverloaded = hasOthers && this.#host.isOverloaded?.() === true
-    this.#overloadedSinceMs = isOverloaded ? (this.#overloadedSinceMs ?? nowMs) : undefined
-    if (nowMs - (this.#overloadedSinceMs ?? nowMs) >= OVERLOAD_MAX_MS)
-      await this.#submit({ type: 'overloaded', ...this.#moment() })
-  }
-
-  /**
-   * Tells the protocol of a block that a C++ leader has announced. If that leader has crashed since, C++ followers wait until another node
-   * has the block.
-   */
-  async #checkAnnounced(): Promise<void> {
-    const { entry, leader, head } = this.#state ?? {}
-    if (entry === undefined || head === undefined || leader !== undefined) return
-    const hash = this.#host.sync.status().mixedRaft?.nextHash
-    if (hash !== undefined)
-      await this.#submit({ type: 'announced', number: head.number + 1, hash, ...this.#moment() })
+    const write = isCheckDue && this.#state && this.#votes.storeSequences(this.#state)
+    if (write) await this.#sender.keepalive.during(write, this.#state)
   }
 
   async #checkHandover(isCheckDue: boolean): Promise<void> {
@@ -318,16 +254,6 @@ export class RaftDriver implements BuiltInEngine {
     await this.#submit({ type: 'handover', ...this.#moment() })
   }
 
-  /** Stores the sequence numbers of the other sealers while this node has no votes to persist with them, so that a restart keeps them. */
-  async #storeSequences(): Promise<void> {
-    const state = this.#state
-    const isIdle = this.#sequenceAtCheck === this.#sequence
-    this.#sequenceAtCheck = this.#sequence
-    if (state === undefined || state.entry !== undefined || !isIdle || !this.#known.hasNews) return
-    // The sequence number of this record is not announced. The other sealers would store it and announce their own records, without end.
-    await this.#keepalive.during(this.#write(state, state), state)
-  }
-
   async #onMessage(state: RaftState, { message, from }: Incoming): Promise<void> {
     if (this.#sync.isHalted()) return
     const { committee } = state
@@ -336,8 +262,8 @@ export class RaftDriver implements BuiltInEngine {
     const event = this.#read(state, message.payload, index)
     if (event === undefined || !('message' in event)) return
     this.#handover.noteMessage(from)
-    this.#known.merge(event.message.sequences, committee.sealers)
-    if (this.#abstention === undefined && this.#known.of(this.#host.self) > this.#sequence)
+    this.#votes.known.merge(event.message.sequences, committee.sealers)
+    if (this.#abstention === undefined && this.#votes.hasLostRecords())
       this.#onLostVotes(state, 'the others know of votes that it has lost')
     if (this.#abstention === undefined) return this.#submit(event)
     this.#abstention.note(from, event.message)
@@ -346,7 +272,7 @@ export class RaftDriver implements BuiltInEngine {
 
   /** Handles the loss of a record that this node has written, which a new vote could contradict. */
   #onLostVotes(state: RaftState, reason: string): void {
-    if (this.#host.abandonsLostVotes === true) return this.#skipLostRecords()
+    if (this.#host.abandonsLostVotes === true) return this.#votes.skipLostRecords()
     this.#logger.error(`This node does not vote yet: ${reason}`, {
       height: state.head.number,
       remedy: 'start all other sealers, or see "Lost votes" in docs/operating/data.md',
@@ -355,18 +281,14 @@ export class RaftDriver implements BuiltInEngine {
     this.#startFrom(state)
   }
 
-  #skipLostRecords(): void {
-    this.#sequence = this.#known.of(this.#host.self) + SEQUENCE_GAP
-  }
-
   async #abstain(abstention: Abstention): Promise<void> {
     if (this.#state === undefined) return
     // Rebuilding the state as at a start also resets the election timeout.
     const state = this.#startFrom(this.#state)
     if (abstention.isOver(state)) return this.#resumeVoting(state, abstention.term)
-    if (this.#clock.nowMs() < this.#checkAtMs) return
-    this.#checkAtMs = this.#clock.nowMs() + HEARTBEAT_MS
-    this.#send(this.#others(state), pollOf(state))
+    if (this.#clock.nowMs() < this.#checks.atMs) return
+    this.#checks.postpone(this.#clock.nowMs())
+    this.#sender.send(othersOf(state), pollOf(state))
   }
 
   /** Ends the abstention after a loss of votes. The node counts its vote in the reported term as cast. */
@@ -374,9 +296,9 @@ export class RaftDriver implements BuiltInEngine {
     const term = Math.max(state.term, reportedTerm)
     const record = { term, votedFor: NOT_A_SEALER, entry: state.entry }
     this.#abstention = undefined
-    this.#skipLostRecords()
+    this.#votes.skipLostRecords()
     this.#logger.info('This node resumes voting', { height: state.head.number })
-    await this.#persist({ type: 'persist', record }, this.#startFrom(record))
+    await this.#votes.persist(record, this.#startFrom(record))
   }
 
   #read(state: RaftState, payload: Uint8Array, from: number): RaftEvent | undefined {
@@ -415,66 +337,10 @@ export class RaftDriver implements BuiltInEngine {
   }
 
   async #carryOut(effect: RaftEffect, state: RaftState): Promise<RaftEvent | undefined> {
-    switch (effect.type) {
-      case 'persist':
-        return this.#keepalive.during(this.#persist(effect, state), state)
-      case 'broadcast':
-        return this.#sendAndNote(this.#others(state), effect.message)
-      case 'sendHeartbeat':
-        return this.#sendHeartbeat(effect, state)
-      case 'answer':
-        return this.#sendAndNote(
-          state.committee.sealers.slice(effect.to, effect.to + 1),
-          effect.message,
-        )
-      case 'commit':
-        return this.#keepalive.during(this.#commit(effect), state)
-    }
-  }
-
-  /** Writes a record of votes. The others hear of it only when no crash can take it back. */
-  async #persist({ record }: Effect<'persist'>, state: RaftState): Promise<undefined> {
-    await this.#write(record, state)
-    this.#known.raise(this.#host.self, this.#sequence)
-  }
-
-  async #write(kept: DurableRaft, state: RaftState): Promise<void> {
-    const sequence = ++this.#sequence
-    this.#known.hasNews = false
-    const sequences = this.#known.encode(this.#others(state))
-    const record = encodeRaftRecord({ sequence, kept, sequences }, this.#host.suite)
-    try {
-      await this.#host.sync.yieldTo(this.#host.votes.persist(record))
-    } catch (error) {
-      throw new HostFailedError('persisting a vote', state.head.number + 1, error)
-    }
-  }
-
-  #others({ committee }: RaftState): NodeId[] {
-    return committee.sealers.filter((id) => id !== this.#host.self)
-  }
-
-  #sendHeartbeat(effect: Effect<'sendHeartbeat'>, state: RaftState): undefined {
-    const { whole, small } = heartbeatsOf(effect, state, this.#host.suite)
-    if (whole !== undefined) this.#send(whole.to, whole.message)
-    this.#keepalive.note(this.#others(state), small.message)
-    this.#send(small.to, small.message)
-  }
-
-  /** Sends a message, and keeps it as the sign of life if it is one. */
-  #sendAndNote(to: readonly NodeId[], message: RaftMessage): undefined {
-    const isRequest = message.type === 'voteRequest' && !message.isTrial
-    if (isRequest || message.type === 'heartbeatResponse') this.#keepalive.note(to, message)
-    this.#send(to, message)
-  }
-
-  #send(to: readonly NodeId[], message: RaftMessage): void {
-    const { network } = this.#host
-    const connected = to.filter((id) => network.isConnected(id))
-    if (connected.length === 0) return
-    const sequences = this.#known.encode(this.#state?.committee.sealers ?? [])
-    const payload = encodeForPeers({ ...message, sequences })
-    network.multicast(connected, { protocolId: this.#protocolId, packetType: PACKET_TYPE, payload })
+    const { keepalive } = this.#sender
+    if (effect.type === 'persist') return keepalive.during(this.#votes.persist(effect.record, state), state)
+    if (effect.type === 'commit') return keepalive.during(this.#commit(effect), state)
+    return void this.#sender.carryOut(effect, state)
   }
 
   /** Writes the block to the ledger, unless synchronisation has committed it first. */
