@@ -55,11 +55,15 @@ export function tryOut(draft: RaftDraft): void {
 }
 
 /** Replaces a leader that is known to be gone, without the usual wait. The followers try one after the other, so that no votes are split. */
-export function onVacancy(draft: RaftDraft, gone: number | undefined): void {
+export function onVacancy(
+  draft: RaftDraft,
+  gone: number | undefined,
+  first: number = (gone ?? -1) + 1,
+): void {
   const { role, leader, committee, deadlineMs } = draft.state
   if (role !== 'follower' || leader !== gone) return
   const { length } = committee.sealers
-  const turn = (committee.self - (gone ?? -1) - 1 + length) % length
+  const turn = (committee.self - (first % length) + length) % length
   const atMs = Math.min(deadlineMs, draft.nowMs + vacancyDelayMs(turn))
   update(draft, { leader: undefined, leaderAtMs: -Infinity, deadlineMs: atMs })
 }

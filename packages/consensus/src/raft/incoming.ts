@@ -9,6 +9,7 @@ import { completeProposal, type CompleteProposal, decodeProposal } from '../pbft
 import { decodeRaftMessage } from './codec.ts'
 import type { RaftHost } from './host.ts'
 import type { Heartbeat } from './messages.ts'
+import { decodePaceMessage } from './pace-messages.ts'
 import type { Chance, RaftEvent, RaftState } from './state.ts'
 
 interface ReadingContext {
@@ -27,6 +28,10 @@ export function readRaftPacket(
   from: number,
 ): RaftEvent | undefined {
   const { moment, host, state } = context
+  const pace = decodePaceMessage(payload)
+  if (pace?.type === 'resignation' && pace.term === state.term)
+    return { type: 'vacancy', leader: from, successor: pace.successor, ...moment }
+  if (pace !== undefined) return undefined
   const message = decodeRaftMessage(payload)
   if (message.index !== from) return undefined
   switch (message.type) {

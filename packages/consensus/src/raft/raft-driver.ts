@@ -1,6 +1,10 @@
 import { type Clock, isBcosError, type Logger, SteadyClock, toHex } from '@bcos-ts/common/internal'
 import type { Block, NodeId } from '@bcos-ts/protocol'
-import type { ConsensusStatus, SyncedBlockCheck, SyncedBlockEvidence, SyncedBlockVerdict } from '@bcos-ts/protocol/ports'
+import type {
+  SyncedBlockCheck,
+  SyncedBlockEvidence,
+  SyncedBlockVerdict,
+} from '@bcos-ts/protocol/ports'
 import { Attendance } from '../attendance.ts'
 import { isSameCommittee, isSealer, NOT_A_SEALER } from '../committee.ts'
 import { viewChain } from '../driver/chain-view.ts'
@@ -13,19 +17,22 @@ import { HostFailedError } from '../errors.ts'
 import { createSyncedBlocks } from '../synced-blocks/synced-blocks.ts'
 import { Abstention, pollOf } from './abstention.ts'
 import { Checks } from './checks.ts'
-import { Handover } from './handover.ts'
+import { Handover, type HandoverHost } from './handover.ts'
 import { RAFT_DEFAULTS, type RaftHost, type RaftOptions } from './host.ts'
 import { readRaftPacket } from './incoming.ts'
 import { assertRaftStep } from './invariants.ts'
 import { isTurnToSealRaft } from './leading.ts'
+import { decodePaceMessage, encodePaceMessage } from './pace-messages.ts'
+import { PaceWatch } from './pace-watch.ts'
 import { withoutImpossibleTerm } from './record.ts'
 import { RaftSealer } from './sealer.ts'
 import { othersOf, PACKET_TYPE, RaftSender } from './sender.ts'
 import type { Chance, DurableRaft, RaftEffect, RaftEvent, RaftState } from './state.ts'
-import { raftStatusOf, standingOf } from './status.ts'
+import { type RaftStatus, raftStatusOf, standingOf } from './status.ts'
 import { raftStep, startRaft } from './step.ts'
 import { raftDeadlineMs } from './timing.ts'
 import { VoteWriter } from './vote-writer.ts'
+import { WorkTimes } from './work-times.ts'
 
 type Effect<T extends RaftEffect['type']> = Extract<RaftEffect, { readonly type: T }>
 
@@ -46,6 +53,8 @@ export class RaftDriver implements BuiltInEngine {
   readonly #votes: VoteWriter
   readonly #checks: Checks
   readonly #handover: Handover
+  readonly #times: WorkTimes
+  readonly #pace: PaceWatch
   readonly #step: typeof raftStep
   readonly #logger: Logger
   readonly #inbox = new Inbox()
@@ -71,20 +80,33 @@ export class RaftDriver implements BuiltInEngine {
     this.#clock = new SteadyClock(init.host.clock)
     this.#attendance = new Attendance(this.#clock)
     this.#logger = init.host.logger.child('CONSENSUS', 'RAFTENGINE')
+    this.#times = new WorkTimes(this.#clock)
     this.#sealer = new RaftSealer({
       host: this.#host,
       options: { ...RAFT_DEFAULTS, ...init.options },
       sync: this.#sync,
       clock: this.#clock,
       logger: this.#logger,
+      times: this.#times,
     })
-    this.#votes = new VoteWriter(init.host)
-    this.#sender = new RaftSender(init.host, () => this.#votes.known.encode(this.#state?.committee.sealers ?? []))
+    this.#votes = new VoteWriter(init.host, this.#times)
+    this.#sender = new RaftSender(init.host, () =>
+      this.#votes.known.encode(this.#state?.committee.sealers ?? []),
+    )
     this.#checks = new Checks(init.host, () => this.#moment())
-    this.#handover = new Handover({
+    const peers: HandoverHost = {
       isConnected: (id) => this.#host.network.isConnected(id),
       storesVotes: (id) => this.#votes.known.of(id) > 0,
       cppSealers: () => this.#host.sync.status().mixedRaft?.cppSealers ?? [],
+    }
+    this.#handover = new Handover(peers)
+    this.#pace = new PaceWatch({
+      self: init.host.self,
+      clock: this.#clock,
+      logger: this.#logger,
+      times: this.#times,
+      peers,
+      send: (to, message) => this.#sender.post(to, () => encodePaceMessage(message)),
     })
     this.#loop = new WorkLoop({
       clock: this.#clock,
@@ -93,7 +115,11 @@ export class RaftDriver implements BuiltInEngine {
       deadlineMs: () =>
         this.#state === undefined || this.#sync.isHalted() || !isSealer(this.#state.committee)
           ? Infinity
-          : Math.min(raftDeadlineMs(this.#state), this.#sealAtMs, this.#checks.atMs),
+          : Math.min(
+              raftDeadlineMs(this.#state, this.#pace.isSlow),
+              this.#sealAtMs,
+              this.#checks.atMs,
+            ),
       onDeadline: () => {
         this.#isTickDue = true
       },
@@ -112,7 +138,9 @@ export class RaftDriver implements BuiltInEngine {
     const state = this.#startFrom(repaired ?? kept)
     if (repaired !== undefined) this.#onLostVotes(state, 'it has dropped an impossible term')
     this.#subscriptions = [
-      host.network.register(this.#sender.protocolId, (message, from) => this.#receive({ message, from })),
+      host.network.register(this.#sender.protocolId, (message, from) =>
+        this.#receive({ message, from }),
+      ),
       host.pool.onAdded(() => this.#tick()),
       host.onStopped?.((id) => {
         this.#gone = id
@@ -129,10 +157,13 @@ export class RaftDriver implements BuiltInEngine {
     await this.#loop.stop()
   }
 
-  status(): ConsensusStatus {
-    const status = raftStatusOf(this.#state ?? viewChain(this.#host), this.#attendance)
-    const abstention = this.#abstention
-    return abstention === undefined ? status : { ...status, votesAfterBlock: abstention.lastBlock }
+  status(): RaftStatus {
+    const slowSealers = this.#state && this.#pace.slowSealers(this.#state)
+    return {
+      ...raftStatusOf(this.#state ?? viewChain(this.#host), this.#attendance),
+      ...(this.#abstention && { votesAfterBlock: this.#abstention.lastBlock }),
+      ...(slowSealers && { slowSealers }),
+    }
   }
 
   standing(): Standing | undefined {
@@ -176,9 +207,16 @@ export class RaftDriver implements BuiltInEngine {
   }
 
   #receive(incoming: Incoming): void {
-    if (this.#state === undefined || !isSealer(this.#state.committee)) return
-    if (this.#state.committee.sealers.includes(incoming.from))
-      this.#attendance.note(incoming.from, 'vote')
+    const state = this.#state
+    if (state === undefined || !isSealer(state.committee)) return
+    const { from, message } = incoming
+    if (state.committee.sealers.includes(from)) {
+      // Questions and reports skip the queue, so that a wait for the disk is no part of a round trip.
+      const pace = this.#read(() => decodePaceMessage(message.payload))
+      if (pace?.type === 'question') return this.#pace.onQuestion(state, from, pace)
+      if (pace?.type === 'report') return this.#pace.onReport(state, from, pace)
+      this.#attendance.note(from, 'vote')
+    }
     if (this.#inbox.push(incoming)) this.#loop.wake()
   }
 
@@ -231,7 +269,10 @@ export class RaftDriver implements BuiltInEngine {
     if (this.#abstention !== undefined) return this.#abstain(this.#abstention)
     const isCheckDue = this.#clock.nowMs() >= this.#checks.atMs
     if (isCheckDue) for (const event of this.#checks.run(state)) await this.#submit(event)
-    if (this.#state !== undefined && this.#clock.nowMs() >= raftDeadlineMs(this.#state))
+    if (
+      this.#state !== undefined &&
+      this.#clock.nowMs() >= raftDeadlineMs(this.#state, this.#pace.isSlow)
+    )
       await this.#submit({ type: 'timer', ...this.#moment() })
     await this.#checkHandover(isCheckDue)
     if (this.#state === undefined) return
@@ -249,8 +290,11 @@ export class RaftDriver implements BuiltInEngine {
     const state = this.#state
     if (state === undefined) return
     if (isCheckDue) this.#handover.noteCheck(state)
-    if (!isTurnToSealRaft(state) || !this.#handover.begins(state, this.#clock.nowMs())) return
-    this.#logger.info('This node leaves the lead to the C++ sealer: the third sealer is absent')
+    if (isCheckDue) this.#pace.onCheck(state)
+    if (!isTurnToSealRaft(state)) return
+    if (this.#handover.begins(state, this.#clock.nowMs()))
+      this.#logger.info('This node leaves the lead to the C++ sealer: the third sealer is absent')
+    else if (!this.#pace.resigns(state)) return
     await this.#submit({ type: 'handover', ...this.#moment() })
   }
 
@@ -259,8 +303,10 @@ export class RaftDriver implements BuiltInEngine {
     const { committee } = state
     const index = committee.sealers.indexOf(from)
     if (message.packetType !== PACKET_TYPE || index < 0 || index === committee.self) return
-    const event = this.#read(state, message.payload, index)
-    if (event === undefined || !('message' in event)) return
+    const context = { host: this.#host, state, moment: this.#moment() }
+    const event = this.#read(() => readRaftPacket(context, message.payload, index))
+    if (event === undefined) return
+    if (!('message' in event)) return this.#submit(event)
     this.#handover.noteMessage(from)
     this.#votes.known.merge(event.message.sequences, committee.sealers)
     if (this.#abstention === undefined && this.#votes.hasLostRecords())
@@ -301,9 +347,10 @@ export class RaftDriver implements BuiltInEngine {
     await this.#votes.persist(record, this.#startFrom(record))
   }
 
-  #read(state: RaftState, payload: Uint8Array, from: number): RaftEvent | undefined {
+  /** Decodes a packet, and drops a malformed one. */
+  #read<T>(decode: () => T): T | undefined {
     try {
-      return readRaftPacket({ host: this.#host, state, moment: this.#moment() }, payload, from)
+      return decode()
     } catch (error) {
       if (!isBcosError(error)) throw error
       this.#logger.trace('Packet dropped', { reason: error.message })
@@ -338,7 +385,8 @@ export class RaftDriver implements BuiltInEngine {
 
   async #carryOut(effect: RaftEffect, state: RaftState): Promise<RaftEvent | undefined> {
     const { keepalive } = this.#sender
-    if (effect.type === 'persist') return keepalive.during(this.#votes.persist(effect.record, state), state)
+    if (effect.type === 'persist')
+      return keepalive.during(this.#votes.persist(effect.record, state), state)
     if (effect.type === 'commit') return keepalive.during(this.#commit(effect), state)
     return void this.#sender.carryOut(effect, state)
   }
@@ -353,7 +401,9 @@ export class RaftDriver implements BuiltInEngine {
     if (isOther) return { type: 'mismatched', hash: expected, ...this.#moment() }
     if (executed !== undefined) {
       try {
+        const end = this.#times.begin(number, 'commits')
         await this.#host.sync.yieldTo(chain.commit(executed, []))
+        end()
       } catch (error) {
         const isOvertaken = chain.head().number >= number
         if (!isOvertaken) throw new HostFailedError('committing the block', number, error)

@@ -1,5 +1,6 @@
 import { type Clock, isBcosError, type Logger } from '@bcos-ts/common'
 import { SEALED_BYTES_MAX, type Transaction } from '@bcos-ts/protocol/internal'
+import { encodedBytesOf } from '@bcos-ts/protocol/internal/codecs'
 import type { ExecutedBlock } from '@bcos-ts/protocol/ports'
 import { viewChain } from '../driver/chain-view.ts'
 import { shortHash } from '../driver/report.ts'
@@ -12,9 +13,12 @@ import { executeWithinLimit } from '../sealer/work-limit.ts'
 import type { RaftHost, RaftOptions } from './host.ts'
 import { isTurnToSealRaft } from './leading.ts'
 import type { RaftState } from './state.ts'
+import type { WorkTimes } from './work-times.ts'
 
 /** Interval at which a synchronising leader checks whether it may seal. */
 const SYNC_POLL_MS = 200
+/** The share of a leader's execution that is compared with the followers. Only the leader also counts the work against its limits. */
+const COMPARED_SHARE = 0.75
 
 /** A new block, or the time of the next attempt. */
 interface Sealing {
@@ -28,6 +32,7 @@ export interface RaftSealerInit {
   readonly sync: SyncView
   readonly clock: Clock
   readonly logger: Logger
+  readonly times: WorkTimes
 }
 
 /** Creates the blocks of a Raft leader, and executes each block once. */
@@ -37,6 +42,7 @@ export class RaftSealer {
   readonly #sync: SyncView
   readonly #clock: Clock
   readonly #logger: Logger
+  readonly #times: WorkTimes
   readonly #pace = new Pace()
   /** The transactions that remain of a block that was too long, and the number of its parent. */
   #shortened: { readonly parent: number; readonly transactions: readonly Transaction[] } | undefined
@@ -49,6 +55,7 @@ export class RaftSealer {
     this.#sync = init.sync
     this.#clock = init.clock
     this.#logger = init.logger
+    this.#times = init.times
   }
 
   onNewHeight(): void {
@@ -102,6 +109,7 @@ export class RaftSealer {
     const { chain, blockClock, suite, rules } = this.#host
     const parts = { parent: chain.head(), parentHash: chain.headHash(), transactions, committee }
     const block = proposalBlock({ ...parts, rules, nowMs: blockClock.nowMs() }, suite)
+    const startMs = this.#clock.nowMs()
     const result = executeWithinLimit(block, this.#host, { isTrial })
     if ('reason' in result) {
       const { reason, fitting } = result
@@ -117,6 +125,10 @@ export class RaftSealer {
       }
       return { untilMs: this.#clock.nowMs() + 1 }
     }
+    this.#times.note(block.header.number, {
+      execution: COMPARED_SHARE * (this.#clock.nowMs() - startMs),
+      sentBytes: encodedBytesOf(transactions) * (committee.sealers.length - 1),
+    })
     // Followers count no work, so the proposal tells them about a transaction that has failed for its work.
     const header = { ...block.header, extraData: result.block.header.extraData }
     const proposal = completeProposal({ ...block, header }, suite)
@@ -134,7 +146,9 @@ export class RaftSealer {
   execute(proposal: CompleteProposal): ExecutedBlock | undefined {
     if (this.#executed?.hash === proposal.hash) return this.#executed.block
     try {
+      const end = this.#times.begin(proposal.header.number, 'execution')
       const block = this.#host.executor.execute(proposal.block)
+      end()
       this.#executed = { hash: proposal.hash, block }
       return block
     } catch (error) {

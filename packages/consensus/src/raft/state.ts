@@ -123,12 +123,16 @@ export type RaftEvent =
   | (Chance & { readonly type: 'resumed'; readonly afterMs: number })
   /** This node can seal no block for now. The event is repeated while that lasts. */
   | (Chance & { readonly type: 'overloaded' })
-  /** This leader lets a C++ sealer take over. */
+  /** This leader lets another sealer take over: a C++ sealer, or a quicker one. */
   | (Chance & { readonly type: 'handover' })
   /** A sealer has announced a committed block with this number and hash. */
   | (Chance & { readonly type: 'announced'; readonly number: number; readonly hash: HashText })
-  /** The sealer `leader` has stopped. If `leader` is `undefined`, the event says that the sealers have changed. */
-  | (Chance & { readonly type: 'vacancy'; readonly leader: number | undefined })
+  /** The sealer `leader` has stopped, or has resigned in favour of `successor`. Without `leader`, the sealers have changed. */
+  | (Chance & {
+      readonly type: 'vacancy'
+      readonly leader: number | undefined
+      readonly successor?: number
+    })
   /** This node has sealed a block. */
   | (Chance & {
       readonly type: 'sealed'

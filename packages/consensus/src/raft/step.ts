@@ -106,7 +106,7 @@ function dispatch(draft: RaftDraft, event: Exclude<RaftEvent, { readonly type: '
     case 'announced':
       return takeCommitted(draft, event.number, event.hash)
     case 'vacancy':
-      return onVacancy(draft, event.leader)
+      return onVacancy(draft, event.leader, event.successor)
     case 'sealed':
       return onSealed(draft, event.term, event.proposal)
     case 'mismatched':

@@ -17,9 +17,11 @@ const TIMEOUT_FACTOR = 1.5
 const ELECTION_STRETCH_MAX = 2
 export const FAILED_TERMS_MAX = 4
 const MAJORITY_MS = 3000
-const DISK_WAIT_MS = 5000
+export const DISK_WAIT_MS = 5000
 /** After a handover, a C++ sealer has this time to win its election. It may need two attempts of up to 2.5 s each. */
 export const HANDOVER_MS = 6000
+/** A slow follower stands for election this much later than others. It does stand, because it may be the only one with the last block. */
+const SLOW_FOLLOWER_MS = 3000
 /** A node that has heard its leader within this time votes for no candidate. */
 export const LOYALTY_MS: number = ELECTION_MIN_MS
 export const HEARTBEAT_MS: number = ELECTION_MIN_MS / 4
@@ -59,8 +61,9 @@ export function isRepeating({ role }: RaftState): boolean {
   return role === 'leader' || role === 'candidate'
 }
 
-/** Time of the next `timer` event. */
-export function raftDeadlineMs(state: RaftState): number {
+/** Time of the next `timer` event. `isSlow` says whether this node counts as slow. */
+export function raftDeadlineMs(state: RaftState, isSlow = false): number {
   if (!state.committee.sealers[state.committee.self]) return Infinity
-  return isRepeating(state) ? Math.min(state.deadlineMs, state.heartbeatAtMs) : state.deadlineMs
+  if (isRepeating(state)) return Math.min(state.deadlineMs, state.heartbeatAtMs)
+  return state.deadlineMs + (isSlow ? SLOW_FOLLOWER_MS : 0)
 }

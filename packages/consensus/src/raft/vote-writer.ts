@@ -4,6 +4,7 @@ import { KnownSequences } from './known-sequences.ts'
 import { encodeRaftRecord, newestRaftRecord } from './record.ts'
 import { othersOf } from './sender.ts'
 import type { DurableRaft, RaftState } from './state.ts'
+import type { WorkTimes } from './work-times.ts'
 
 /** How many sequence numbers a node skips after a loss of votes: more than the lost records can have had. */
 const SEQUENCE_GAP = 2 ** 32
@@ -12,11 +13,13 @@ const SEQUENCE_GAP = 2 ** 32
 export class VoteWriter {
   known: KnownSequences = new KnownSequences()
   readonly #host: RaftHost
+  readonly #times: WorkTimes
   #sequence = 0
   #sequenceAtCheck = 0
 
-  constructor(host: RaftHost) {
+  constructor(host: RaftHost, times: WorkTimes) {
     this.#host = host
+    this.#times = times
   }
 
   /** Reads the newest record. Throws `CONSENSUS_VOTES_CORRUPT` when the persisted votes cannot be read. */
@@ -42,7 +45,9 @@ export class VoteWriter {
 
   /** Writes a record of votes. The others hear of it only when no crash can take it back. */
   async persist(kept: DurableRaft, state: RaftState): Promise<undefined> {
+    const end = kept.entry && this.#times.begin(kept.entry.proposal.header.number, 'votes')
     await this.#write(kept, state)
+    end?.()
     this.known.raise(this.#host.self, this.#sequence)
   }
 
