@@ -6,7 +6,7 @@
 import { DISK_WAIT_MS } from './timing.ts'
 
 /** A time is slow if it exceeds that of the other sealer by this factor, and then by this margin. */
-const SLOW = { factor: 1.4, marginMs: 10 }
+const SLOW = { factor: 1.3, marginMs: 10 }
 /** The most that one block adds to the evidence, and takes from it. One stall so decides nothing. */
 const STEP = { up: 2, down: 1 }
 const EVIDENCE_NEEDED = 5

@@ -24,8 +24,8 @@ const QUESTIONS = { everyMs: 1000, afterBlock: 3, kept: 64 }
 const TRIPS = { kept: 5, needed: 3 }
 /** A block needs one round trip for its acceptance, and one for its commit. */
 const TRIPS_PER_BLOCK = 2
-/** The leader's questions wait behind its blocks. The time that those need at 1 Mbit/s does not count as lateness. */
-const NARROW_BYTES_PER_MS = 125
+/** The leader's questions wait behind its blocks. The time that all but their first bytes need at 1 Mbit/s is no lateness. */
+const NARROW_LINK = { bytesPerMs: 125, firstBytes: 4096 }
 /** A node still judges itself for this time after it has led, because a very slow leader is replaced before it can compare. */
 const JUDGED_MS = 60_000
 /** A slow node rests at least this long. The time doubles with each relapse, up to its limit, and starts anew after a calm time. */
@@ -196,14 +196,12 @@ export class PaceWatch {
       this.#tripMs(state, (trips) => (trips.length < TRIPS.needed ? tripMs : Math.min(...trips))) ??
       tripMs
     const sentBytes = Math.max(0, ...work.map(([block]) => times.of(block)?.sentBytes ?? 0))
-    const lateMs = Math.max(
-      Math.min(ownTripMs, tripMs),
-      ownTripMs - sentBytes / NARROW_BYTES_PER_MS,
-    )
+    const queueMs = Math.max(0, sentBytes - NARROW_LINK.firstBytes) / NARROW_LINK.bytesPerMs
+    const lateMs = Math.max(Math.min(ownTripMs, tripMs), ownTripMs - queueMs)
     let { comparison, last } = peer
     for (const [block, workMs] of work) {
-      const own = times.of(block)
-      if (own === undefined || block <= comparison.block) continue
+      const own = times.of(block) ?? {}
+      if (block <= comparison.block) continue
       const ownMs = totalMs(own) + TRIPS_PER_BLOCK * lateMs
       const otherMs = workMs + TRIPS_PER_BLOCK * tripMs
       comparison = compare(

@@ -30,9 +30,9 @@ export class WorkTimes {
     return this.#blocks.get(block)
   }
 
-  /** The newest measured blocks up to `head`, oldest first. */
+  /** The newest measured blocks below `head`, oldest first, and then `head`, which may have no times. */
   newest(head: number, count: number): number[] {
-    return [...this.#blocks.keys()].filter((block) => block <= head).slice(-count)
+    return [...this.#blocks.keys().filter((block) => block < head), head].slice(-count)
   }
 
   /** Begins a step, and returns the function that ends it. */
