@@ -57,3 +57,16 @@ describe('a Raft leader with a slow disk', () => {
     expect([await group.leader(), group.faults]).toEqual([first, []])
   })
 })
+
+it('a Raft leader that is slow to execute is passed over, and named', async () => {
+  const { group, leader, client } = await groupOf(5)
+  const { chain } = group.cluster.node(leader)!
+  const execute = chain.execute.bind(chain)
+  chain.execute = (...block) => {
+    group.cluster.shiftClock(leader, 200)
+    return execute(...block)
+  }
+  await meanMs(group, client, 20)
+  expect(await group.leader()).not.toBe(leader)
+  expect(slowSealersAt(group, client)).toEqual({ [group.sealers[leader]!]: 'execution' })
+})

@@ -37,7 +37,7 @@ class Run {
       logger: createLogger({
         isOn: () => true,
         write: ({ level, message }) => {
-          if (level === 'warning') this.warnings.push([member, message])
+          if (level === 'warn') this.warnings.push([member, message])
           if (message === 'Role' && this.leaderAt(member) === member) this.leaders.push(member)
         },
       }),
@@ -112,19 +112,15 @@ describe('a slow Raft leader', () => {
     expect(run.leaders.at(-1)).toBe(first)
   })
 
-  it('is elected while the group needs it, and stays', async () => {
+  it('does not win the office back when its successor fails', async () => {
     const run = new Run(3)
     const slow = await run.firstLeader()
     run.delayMs = (member, kind) => (member === slow && kind === 'votes' ? 200 : 0)
     await run.load(slow, 10_000)
     const [second = 0] = run.leaders
-    const third = 3 - slow - second
-    run.group.cluster.crash(third)
-    await run.load(slow, 1000)
     run.group.cluster.crash(second)
-    run.group.cluster.start(third)
-    await run.load(slow, 20_000)
-    expect(run.leaders).toEqual([second, slow])
+    await run.load(slow, 10_000)
+    expect(run.leaders).toEqual([second, 3 - slow - second])
   })
 })
 
