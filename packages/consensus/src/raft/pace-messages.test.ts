@@ -8,8 +8,14 @@ describe('the messages that compare sealers (protocol/raft §7)', () => {
   // The bytes are derived by hand from that section.
   it.each<[hex: string, message: PaceMessage]>([
     ['0485c483010708', { type: 'question', id: 1, blocks: [7, 8] }],
-    ['0587c6850103030709', { type: 'report', id: 1, cause: 'commits', tripMs: 2, work: [[7, 9]] }],
-    ['0585c483018080', { type: 'report', id: 1, cause: undefined, tripMs: undefined, work: [] }],
+    [
+      '0588c786010302040709',
+      { type: 'report', id: 1, cause: 'commits', trip: { bestMs: 2, worstMs: 4 }, work: [[7, 9]] },
+    ],
+    [
+      '0586c58401808080',
+      { type: 'report', id: 1, cause: undefined, trip: { bestMs: 0, worstMs: 0 }, work: [] },
+    ],
     ['0684c3820502', { type: 'resignation', term: 5, successor: 2 }],
   ])('%s is read and written, and is no message of the protocol', (hex, message) => {
     expect(toHex(encodePaceMessage(message))).toBe(hex)

@@ -24,14 +24,19 @@ export interface Question {
   readonly blocks: readonly number[]
 }
 
+/** The best and the worst recent round trip in which a sealer has reached a majority. */
+export interface Trip {
+  readonly bestMs: number
+  readonly worstMs: number
+}
+
 export interface Report {
   readonly type: 'report'
   /** The id of the question. */
   readonly id: number
   /** Set while the sender counts as slow. */
   readonly cause: SlowCause | undefined
-  /** The sender's round trip to a majority, if it has measured one. */
-  readonly tripMs: number | undefined
+  readonly trip: Trip
   /** The sender's time for each block of the question that it has accepted, executed and stored. */
   readonly work: readonly (readonly [block: number, ms: number])[]
 }
@@ -53,8 +58,9 @@ export function encodePaceMessage(message: PaceMessage): Uint8Array {
 function numbersOf(message: PaceMessage): readonly number[] {
   if (message.type === 'question') return [message.id, ...message.blocks]
   if (message.type === 'resignation') return [message.term, message.successor]
-  const { id, cause, tripMs = -1, work } = message
-  return [id, cause === undefined ? 0 : SLOW_CAUSES.indexOf(cause) + 1, tripMs + 1, ...work.flat()]
+  const { id, cause, trip, work } = message
+  const code = cause === undefined ? 0 : SLOW_CAUSES.indexOf(cause) + 1
+  return [id, code, trip.bestMs, trip.worstMs, ...work.flat()]
 }
 
 /** Decodes a packet of these types, and gives `undefined` for any other. Throws an `InvalidPacketError` for a malformed one. */
@@ -66,7 +72,7 @@ export function decodePaceMessage(bytes: Uint8Array): PaceMessage | undefined {
     const at = (index: number): number => record.number(index, NUMBER_BYTES)
     if (type === TYPES.resignation) return { type: 'resignation', term: at(0), successor: at(1) }
     const isQuestion = type === TYPES.question
-    const length = isQuestion ? record.length - 1 : Math.ceil((record.length - 3) / 2)
+    const length = isQuestion ? record.length - 1 : Math.ceil((record.length - 4) / 2)
     if (length > REPORTED_BLOCKS_MAX) throw new RangeError('it names too many blocks')
     if (isQuestion)
       return { type: 'question', id: at(0), blocks: Array.from({ length }, (_, i) => at(1 + i)) }
@@ -74,8 +80,8 @@ export function decodePaceMessage(bytes: Uint8Array): PaceMessage | undefined {
       type: 'report',
       id: at(0),
       cause: SLOW_CAUSES[at(1) - 1],
-      tripMs: at(2) === 0 ? undefined : at(2) - 1,
-      work: Array.from({ length }, (_, i) => [at(3 + 2 * i), at(4 + 2 * i)]),
+      trip: { bestMs: at(2), worstMs: at(3) },
+      work: Array.from({ length }, (_, i) => [at(4 + 2 * i), at(5 + 2 * i)]),
     }
   } catch (error) {
     throw new InvalidPacketError('Raft message', messageOf(error), error)

@@ -109,9 +109,12 @@ export class PaceWatch {
       const own = this.#init.times.of(block)
       return own !== undefined && isWhole(own) ? [[block, totalMs(own)] as const] : []
     })
-    // The others compare their best round trip with the worst one of this node, so scatter makes nobody slow.
-    const tripMs = this.#tripMs(state, (trips) => Math.max(...trips))
-    this.#init.send([from], { type: 'report', id, cause: this.#cause, tripMs, work })
+    const bestMs = this.#tripMs(state, (trips) => Math.min(...trips))
+    const worstMs = this.#tripMs(state, (trips) => Math.max(...trips))
+    const trip = { bestMs: bestMs ?? 0, worstMs: worstMs ?? 0 }
+    // Times for blocks mean nothing without a round trip.
+    const report = { id, cause: this.#cause, trip, work: bestMs === undefined ? [] : work }
+    this.#init.send([from], { type: 'report', ...report })
   }
 
   onReport(state: RaftState, from: NodeId, report: Report): void {
@@ -188,22 +191,32 @@ export class PaceWatch {
     return tripsMs.toSorted((a, b) => a - b)[state.quorum - 2]
   }
 
-  /** Adds the blocks of a report that have not been compared yet. */
-  #compared(state: RaftState, peer: Peer, { tripMs, work }: Report): Peer {
-    const { clock, times } = this.#init
-    if (tripMs === undefined) return peer
-    const ownTripMs =
-      this.#tripMs(state, (trips) => (trips.length < TRIPS.needed ? tripMs : Math.min(...trips))) ??
-      tripMs
-    const sentBytes = Math.max(0, ...work.map(([block]) => times.of(block)?.sentBytes ?? 0))
+  /** How much longer this node's round trip is than that of a report, without what scatter or its own blocks explain. */
+  #latenessMs(state: RaftState, { trip, work }: Report): number {
+    const ownMs =
+      this.#tripMs(state, (trips) =>
+        trips.length < TRIPS.needed ? trip.bestMs : Math.min(...trips),
+      ) ?? trip.bestMs
+    if (ownMs < trip.bestMs) return ownMs - trip.bestMs
+    const sentBytes = Math.max(
+      0,
+      ...work.map(([block]) => this.#init.times.of(block)?.sentBytes ?? 0),
+    )
     const queueMs = Math.max(0, sentBytes - NARROW_LINK.firstBytes) / NARROW_LINK.bytesPerMs
-    const lateMs = Math.max(Math.min(ownTripMs, tripMs), ownTripMs - queueMs)
+    return Math.max(0, ownMs - trip.worstMs - queueMs)
+  }
+
+  /** Adds the blocks of a report that have not been compared yet. */
+  #compared(state: RaftState, peer: Peer, report: Report): Peer {
+    const { clock, times } = this.#init
+    const tripsMs = TRIPS_PER_BLOCK * report.trip.bestMs
+    const messages = TRIPS_PER_BLOCK * this.#latenessMs(state, report)
     let { comparison, last } = peer
-    for (const [block, workMs] of work) {
+    for (const [block, workMs] of report.work) {
       const own = times.of(block) ?? {}
       if (block <= comparison.block) continue
-      const ownMs = totalMs(own) + TRIPS_PER_BLOCK * lateMs
-      const otherMs = workMs + TRIPS_PER_BLOCK * tripMs
+      const ownMs = totalMs(own) + tripsMs + messages
+      const otherMs = workMs + tripsMs
       comparison = compare(
         comparison,
         { block, ownMs, otherMs, isWhole: isWhole(own) },
@@ -211,10 +224,7 @@ export class PaceWatch {
       )
       if (!isSlow(ownMs, otherMs)) continue
       const { votes = 0, execution = 0, commits = 0 } = own
-      last = {
-        parts: { votes, execution, commits, messages: TRIPS_PER_BLOCK * (lateMs - tripMs) },
-        otherMs,
-      }
+      last = { parts: { votes, execution, commits, messages }, otherMs }
     }
     return { ...peer, comparison, last }
   }
