@@ -55,16 +55,17 @@ class Run {
   }
 
   /** Orders values one after the other for a time, and returns the mean time of the last five answers. */
-  async load(client: number, ms: number, bytesOf = (_: number) => 8): Promise<number> {
+  async load(client: number, ms: number, sizes: readonly number[] = [8]): Promise<number> {
     const { world } = this.group.cluster
     const times: number[] = []
     for (const endMs = world.nowMs() + ms; world.nowMs() < endMs; await world.pass(300)) {
       const [startMs, count] = [world.nowMs(), times.length]
       void this.group
         .machine(client)
-        .orderer.order(new Uint8Array(bytesOf(count)), { timeoutMs: Infinity })
+        .orderer.order(new Uint8Array(sizes[count % sizes.length]!), { timeoutMs: Infinity })
         .then(() => times.push(world.nowMs() - startMs))
-      expect(await world.runUntil(() => times.length > count, startMs + 60_000)).toBe(true)
+      const isAnswered = await world.runUntil(() => times.length > count, startMs + 60_000)
+      if (!isAnswered) throw new Error('a value was not ordered')
     }
     return times.slice(-5).reduce((sum, one) => sum + one) / 5
   }
@@ -146,7 +147,7 @@ describe('a Raft leader keeps its office, without a warning', () => {
     const run = new Run(3, links)
     const leader = await run.firstLeader()
     run.delayMs = delayFor(leader)
-    await run.load(leader, 25_000, (count) => (count % 2 === 0 ? 8 : 30_000))
+    await run.load(leader, 25_000, [8, 30_000])
     expect([run.leaders, run.warnings]).toEqual([[], []])
   })
 })
