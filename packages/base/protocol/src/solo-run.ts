@@ -5,11 +5,11 @@
  */
 import { isBcosError, runningClock } from '@bcos-ts/common/internal'
 import type { Block, BlockHeader } from './block.ts'
-import { type Defect, isDefect } from './ports/defects.ts'
+import type { Defect } from './ports/defects.ts'
 import type { BlockExecutor } from './ports/executor.ts'
 import { ZERO_HASH } from './primitives.ts'
 import type { Transaction } from './transaction.ts'
-import { namesTransaction } from './work-errors.ts'
+import { defectIn, namesTransaction } from './work-errors.ts'
 
 /** The latest block, and the time of the block that would follow it. */
 export interface NextPlace {
@@ -49,8 +49,7 @@ export function runSolo(
     executor.execute(blockAfter(place, [transaction]), { isWorkLimited: true, timeLimitMs })
   } catch (error) {
     if (!isBcosError(error) || !namesTransaction(error)) throw error
-    const hazard = 'hazard' in error.details ? error.details.hazard : undefined
-    if (isDefect(hazard)) failure = { defect: hazard, reason: error.message }
+    failure = defectIn(error)
   }
   return { tookMs: runningClock.nowMs() - startMs, ...(failure && { failure }) }
 }

@@ -38,7 +38,9 @@ export function encodeRaftMessage(message: RaftMessage): Uint8Array {
   const own = ownItems(message)
   const hasSequences =
     sequences !== undefined && common.length + own.length === SEQUENCES_AT[message.type]
-  const record = wrap(...common, ...own, ...(hasSequences ? [encodeBytes(sequences)] : []))
+  const added = hasSequences ? [encodeBytes(sequences)] : []
+  if (hasSequences && 'readsPreviews' in message && message.readsPreviews) added.push(encodeLow32(1))
+  const record = wrap(...common, ...own, ...added)
   return concatBytes(encodeInteger(RaftMessageType[message.type]), encodeBytes(record))
 }
 
@@ -133,6 +135,7 @@ function readRecord(type: number, record: RlpList): RaftMessage {
         ...common,
         acceptedHash: readAccepted(record),
         ...(record.length > 5 && { beat: numberAt(record, 5) }),
+        ...(record.length > 7 && { readsPreviews: numberAt(record, 7) === 1 }),
       }
     default:
       throw new RangeError(`there is no message of type ${type}`)

@@ -58,9 +58,9 @@ export function readRaftPacket(
 }
 
 /** The next block of this chain with valid signatures, or `undefined`. */
-function proposalIn(
-  { block: bytes, term }: Heartbeat,
-  { host, state }: ReadingContext,
+export function proposalIn(
+  { block: bytes, term }: Pick<Heartbeat, 'block' | 'term'>,
+  { host, state }: Omit<ReadingContext, 'moment'>,
 ): CompleteProposal | undefined {
   if (bytes.length === 0 || term < state.term) return undefined
   const { suite, pool, rules } = host

@@ -73,6 +73,8 @@ export interface HeartbeatResponse extends Common {
   readonly acceptedHash: HashText
   /** The last heartbeat that the follower has seen. C++ nodes do not read this item. */
   readonly beat?: number
+  /** Whether the follower executes previews. The item follows `sequences`. */
+  readonly readsPreviews?: boolean
 }
 
 /** The four packets of Raft in 2.x, decoded. */

@@ -24,6 +24,8 @@ import { assertRaftStep } from './invariants.ts'
 import { isTurnToSealRaft } from './leading.ts'
 import { decodePaceMessage, encodePaceMessage } from './pace-messages.ts'
 import { PaceWatch } from './pace-watch.ts'
+import { decodePreviewMessage } from './preview-messages.ts'
+import { Previews } from './previews.ts'
 import { withoutImpossibleTerm } from './record.ts'
 import { RaftSealer } from './sealer.ts'
 import { othersOf, PACKET_TYPE, RaftSender } from './sender.ts'
@@ -50,6 +52,7 @@ export class RaftDriver implements BuiltInEngine {
   readonly #host: RaftHost
   readonly #sealer: RaftSealer
   readonly #sender: RaftSender
+  readonly #previews: Previews
   readonly #votes: VoteWriter
   readonly #checks: Checks
   readonly #handover: Handover
@@ -93,6 +96,13 @@ export class RaftDriver implements BuiltInEngine {
     this.#sender = new RaftSender(init.host, () =>
       this.#votes.known.encode(this.#state?.committee.sealers ?? []),
     )
+    this.#previews = new Previews({
+      host: init.host,
+      sealer: this.#sealer,
+      sender: this.#sender,
+      clock: this.#clock,
+      logger: this.#logger,
+    })
     this.#checks = new Checks(init.host, () => this.#moment())
     const peers: HandoverHost = {
       isConnected: (id) => this.#host.network.isConnected(id),
@@ -142,6 +152,7 @@ export class RaftDriver implements BuiltInEngine {
         this.#receive({ message, from }),
       ),
       host.pool.onAdded(() => this.#tick()),
+      host.network.onConnection(({ isConnected }) => isConnected && host.pool.suspects?.retry()),
       host.onStopped?.((id) => {
         this.#gone = id
         this.#loop.wake()
@@ -258,6 +269,7 @@ export class RaftDriver implements BuiltInEngine {
       nodeIdx: committee.self,
     })
     this.#sealer.onNewHeight()
+    this.#previews.onNewHeight()
     if (this.#abstention !== undefined) return void this.#startFrom(state)
     await this.#submit({ type: 'head', head, committee, ...this.#moment() })
     if (this.#host.onStopped !== undefined && !isSameCommittee(committee, state.committee))
@@ -276,14 +288,19 @@ export class RaftDriver implements BuiltInEngine {
       await this.#submit({ type: 'timer', ...this.#moment() })
     await this.#checkHandover(isCheckDue)
     if (this.#state === undefined) return
-    const { term } = this.#state
-    const { proposal, untilMs } = this.#sealer.trySeal(this.#state)
-    this.#sealAtMs = untilMs
-    if (proposal !== undefined)
-      await this.#submit({ type: 'sealed', term, proposal, ...this.#moment() })
+    await this.#trySeal(this.#state)
     // This write comes last: the next check extends the deadlines by its time, so a slow disk causes no election.
     const write = isCheckDue && this.#state && this.#votes.storeSequences(this.#state)
     if (write) await this.#sender.keepalive.during(write, this.#state)
+  }
+
+  async #trySeal(state: RaftState): Promise<void> {
+    const sealing = this.#previews.trySeal(state)
+    if (sealing === 'differs') return this.#submit({ type: 'handover', ...this.#moment() })
+    const { proposal, untilMs } = sealing
+    this.#sealAtMs = untilMs
+    if (proposal !== undefined)
+      await this.#submit({ type: 'sealed', term: state.term, proposal, ...this.#moment() })
   }
 
   async #checkHandover(isCheckDue: boolean): Promise<void> {
@@ -303,6 +320,11 @@ export class RaftDriver implements BuiltInEngine {
     const { committee } = state
     const index = committee.sealers.indexOf(from)
     if (message.packetType !== PACKET_TYPE || index < 0 || index === committee.self) return
+    const preview = this.#read(() => decodePreviewMessage(message.payload))
+    if (preview !== undefined) {
+      this.#isTickDue = true
+      return this.#read(() => this.#previews.onMessage(state, from, preview))
+    }
     const context = { host: this.#host, state, moment: this.#moment() }
     const event = this.#read(() => readRaftPacket(context, message.payload, index))
     if (event === undefined) return
@@ -311,7 +333,7 @@ export class RaftDriver implements BuiltInEngine {
     this.#votes.known.merge(event.message.sequences, committee.sealers)
     if (this.#abstention === undefined && this.#votes.hasLostRecords())
       this.#onLostVotes(state, 'the others know of votes that it has lost')
-    if (this.#abstention === undefined) return this.#submit(event)
+    if (this.#abstention === undefined) return this.#submit(this.#previews.read(event, from, state))
     this.#abstention.note(from, event.message)
     this.#isTickDue = true
   }
@@ -388,7 +410,7 @@ export class RaftDriver implements BuiltInEngine {
     if (effect.type === 'persist')
       return keepalive.during(this.#votes.persist(effect.record, state), state)
     if (effect.type === 'commit') return keepalive.during(this.#commit(effect), state)
-    return void this.#sender.carryOut(effect, state)
+    return void this.#sender.carryOut(this.#previews.withoutCopies(effect, state), state)
   }
 
   /** Writes the block to the ledger, unless synchronisation has committed it first. */

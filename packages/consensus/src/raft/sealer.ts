@@ -9,7 +9,7 @@ import { completeProposal, type CompleteProposal } from '../pbft/proposal.ts'
 import { Pace, pacedCount } from '../sealer/pace.ts'
 import { decideSealing, EMPTY_BLOCK_INTERVAL_MS } from '../sealer/policy.ts'
 import { proposalBlock } from '../sealer/proposal-block.ts'
-import { executeWithinLimit } from '../sealer/work-limit.ts'
+import { executeWithinLimit, executeWithinTime } from '../sealer/work-limit.ts'
 import type { RaftHost, RaftOptions } from './host.ts'
 import { isTurnToSealRaft } from './leading.ts'
 import type { RaftState } from './state.ts'
@@ -21,7 +21,7 @@ const SYNC_POLL_MS = 200
 const COMPARED_SHARE = 0.75
 
 /** A new block, or the time of the next attempt. */
-interface Sealing {
+export interface Sealing {
   readonly proposal?: CompleteProposal
   readonly untilMs: number
 }
@@ -144,10 +144,19 @@ export class RaftSealer {
 
   /** The result of executing a proposal, or `undefined` if it cannot be executed. */
   execute(proposal: CompleteProposal): ExecutedBlock | undefined {
+    return this.#executeOnce(proposal, () => this.#host.executor.execute(proposal.block))
+  }
+
+  /** The same for a preview, which no majority has accepted. A transaction that throws or does not end becomes a suspect. */
+  executePreview(proposal: CompleteProposal): ExecutedBlock | undefined {
+    return this.#executeOnce(proposal, () => executeWithinTime(proposal.block, this.#host))
+  }
+
+  #executeOnce(proposal: CompleteProposal, run: () => ExecutedBlock): ExecutedBlock | undefined {
     if (this.#executed?.hash === proposal.hash) return this.#executed.block
     try {
       const end = this.#times.begin(proposal.header.number, 'execution')
-      const block = this.#host.executor.execute(proposal.block)
+      const block = run()
       end()
       this.#executed = { hash: proposal.hash, block }
       return block

@@ -48,7 +48,9 @@ export class RaftSender {
   }
 
   send(to: readonly NodeId[], message: RaftMessage): void {
-    this.post(to, () => encodeForPeers({ ...message, sequences: this.#sequences() }))
+    const readsPreviews = this.#host.pool.suspects !== undefined
+    const whole = message.type === 'heartbeatResponse' ? { ...message, readsPreviews } : message
+    this.post(to, () => encodeForPeers({ ...whole, sequences: this.#sequences() }))
   }
 
   /** Sends a payload, which is encoded only if a receiver is connected. */

@@ -1,12 +1,11 @@
 import { isBcosError } from '@bcos-ts/common'
 import type { Block } from '@bcos-ts/protocol'
-import { namesTransaction } from '@bcos-ts/protocol/internal/parts'
-import {
-  type BlockExecutor,
-  type ExecutedBlock,
-  isDefect,
-  type ProposalSource,
-  type TxPool,
+import { defectIn, namesTransaction } from '@bcos-ts/protocol/internal/parts'
+import type {
+  BlockExecutor,
+  ExecutedBlock,
+  ProposalSource,
+  TxPool,
 } from '@bcos-ts/protocol/internal/ports'
 
 /** Why a proposed block gets no vote. */
@@ -49,10 +48,9 @@ export function executeWithinLimit(
     const { details } = error
     const hash = transactions[details.index]?.hashText
     if (hash === undefined) return { reason, fitting: details.index }
-    if ('hazard' in details && isDefect(details.hazard) && pool.suspects !== undefined) {
-      const { index, hazard: defect } = details
-      pool.suspects.noteFailure({ transactions, index, defect, timeLimitMs, reason })
-    } else if ('hazard' in details) pool.dropForWork(hash, details.hazard)
+    const found = defectIn(error)
+    if (found && pool.suspects) pool.suspects.noteFailure({ ...found, transactions, timeLimitMs })
+    else if ('hazard' in details) pool.dropForWork(hash, details.hazard)
     else if (details.scope === 'transaction') pool.dropForWork(hash)
     else return { reason, fitting: details.index }
     return { reason, fitting: details.index, hasDropped: true }
@@ -66,13 +64,27 @@ export function executeWithinLimit(
 export function executeSigned(
   block: Block,
   { executor }: Pick<WorkLimitParts, 'executor'>,
+  timeLimitMs: number = Infinity,
 ): ExecutedBlock {
   try {
-    return executor.execute(block, { isWorkLimited: true })
+    return executor.execute(block, { isWorkLimited: true, timeLimitMs })
   } catch (error) {
-    if (!isBcosError(error) || !namesTransaction(error)) throw error
-    // The same exception would end a second execution, and then the node.
-    if ('hazard' in error.details && isDefect(error.details.hazard)) throw error
+    // A defect would also show in an execution without limits, and there it would stop the node.
+    if (!isBcosError(error) || !namesTransaction(error) || defectIn(error)) throw error
     return executor.execute(block)
+  }
+}
+
+/** Executes the block of a Raft leader, whose count of work the followers trust. Throws for a defect, and tells the pool of it. */
+export function executeWithinTime(block: Block, parts: WorkLimitParts): ExecutedBlock {
+  const { transactions } = block
+  const { suspects } = parts.pool
+  const timeLimitMs = suspects?.timeLimitMs(transactions, false) ?? Infinity
+  try {
+    return executeSigned(block, parts, timeLimitMs)
+  } catch (error) {
+    const found = defectIn(error)
+    if (found !== undefined) suspects?.noteFailure({ ...found, transactions, timeLimitMs })
+    throw error
   }
 }
