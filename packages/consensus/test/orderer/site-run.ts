@@ -4,7 +4,12 @@
  * @module
  */
 import { every as repeat, sleep } from '@bcos-ts/common/internal'
-import { Group, type GroupOptions, type Init } from '@bcos-ts/fixtures/consensus/orderer/group'
+import {
+  Group,
+  type GroupOptions,
+  type Init,
+  memberOf,
+} from '@bcos-ts/fixtures/consensus/orderer/group'
 import {
   CopyCounter,
   drawIdleMs,
@@ -12,9 +17,11 @@ import {
   Prng,
   progressBoundMs,
   type Site,
+  trySlowMembers,
 } from '@bcos-ts/testing/simulator'
 import { VALUE_BYTES_MAX } from '../../src/ordering/bundle.ts'
 import { PROTOCOLS } from '../../src/ordering/protocols.ts'
+import { kindOf } from './packets.ts'
 
 const SHORT = 32
 const COPIES_MAX = 2
@@ -98,6 +105,27 @@ export class SiteRun {
       await this.#settle()
       await this.#one([...episodes, ...episodes.slice(0, 3)])()
     }
+    await this.#settle()
+    // A slow application would hide the pace of the group.
+    if (Object.values(this.#pace).every((ms) => ms === 0)) await this.#slowMembers()
+  }
+
+  async #slowMembers(): Promise<void> {
+    const { group } = this
+    const { leader } = group.machine(0).orderer.status()
+    const isRaft = group.options.protocol === 'raft'
+    if (isRaft && leader === undefined) return
+    const problem = await trySlowMembers({
+      cluster: group.cluster,
+      site: this.#site,
+      prng: this.#prng,
+      spare: this.#members.length - this.#quorum,
+      soleLeader: isRaft ? memberOf(leader!) : undefined,
+      kindOf,
+      answerMs: (member, limitMs) => group.answerMs(member, limitMs),
+      onFault: (kind, details) => this.#tell(`${kind}: ${details}`),
+    })
+    if (problem !== undefined) this.#fail(problem)
     await this.#settle()
   }
 

@@ -4,7 +4,9 @@
  */
 import { maxFaulty, PacketId } from '@bcos-ts/consensus/internal'
 import type { BlockHeader } from '@bcos-ts/protocol'
+import { forwarding } from '@bcos-ts/protocol/internal/parts'
 import type { AdversaryKind } from './adversary.ts'
+import { signedPacketOf } from './toolbox.ts'
 
 /** Offsets of the height for invalid proposals. */
 const FAR_HEIGHT = 1000
@@ -35,6 +37,43 @@ export const silentLeader: AdversaryKind = {
   behave: (tools) => ({
     send: (_, message) =>
       tools.envelope(message)?.packetId === PacketId.prepare ? NONE : undefined,
+  }),
+}
+
+/** A little less than the timeout of a view. */
+const JUST_IN_TIME_MS = 2700
+
+export const lateLeader: AdversaryKind = {
+  name: 'late-leader',
+  idea: 'sends its proposal and its votes on it just in time, and only to a bare quorum',
+  does: 'As leader it leaves out f sealers, so that its own votes are needed, and holds back its proposal, its sign and its commit for almost a timeout each.',
+  behave: (tools) => {
+    let turn = ''
+    return {
+      send: (to, message) => {
+        const { packetId, body } = signedPacketOf(tools, message) ?? {}
+        if (body?.index !== tools.self || packetId === PacketId.viewChange) return undefined
+        const place = `${body.height} ${body.view}`
+        if (packetId === PacketId.prepare) turn = place
+        if (place !== turn) return undefined
+        const heldMs = JUST_IN_TIME_MS * (packetId === PacketId.prepare ? 1 : 2)
+        if (tools.others().indexOf(to) >= maxFaulty(tools.size))
+          tools.init.environment.timers.after(heldMs, () => tools.send(message, [to]))
+        return NONE
+      },
+    }
+  },
+}
+
+export const passingLeader: AdversaryKind = {
+  name: 'passing-leader',
+  idea: 'passes each of its turns, although transactions wait',
+  does: 'As leader it behaves as in an idle group: it waits for a second, and then sends an empty proposal.',
+  behave: () => ({
+    alterHost: (host) => ({
+      ...host,
+      pool: forwarding(host.pool, { size: () => 0, fetch: () => [] }),
+    }),
   }),
 }
 

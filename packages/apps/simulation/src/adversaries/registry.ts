@@ -1,6 +1,13 @@
 import type { AdversaryKind } from './adversary.ts'
 import { endlessWork, futureLeader, replayingLeader, smugglingLeader } from './content.ts'
-import { equivocatingLeader, forgedHeader, silentLeader, withholdingLeader } from './leaders.ts'
+import {
+  equivocatingLeader,
+  forgedHeader,
+  lateLeader,
+  passingLeader,
+  silentLeader,
+  withholdingLeader,
+} from './leaders.ts'
 import { hourAhead, hourBehind, twin } from './machines.ts'
 import { badTransactions, malformedPackets, selectiveGossip, slowDrip } from './packets.ts'
 import { SIGNATURE_ADVERSARIES } from './replays.ts'
@@ -20,6 +27,8 @@ import {
 export const ADVERSARIES: readonly AdversaryKind[] = [
   equivocatingLeader,
   silentLeader,
+  lateLeader,
+  passingLeader,
   withholdingLeader,
   forgedHeader,
   replayingLeader,

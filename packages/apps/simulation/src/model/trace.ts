@@ -12,6 +12,7 @@ import {
 } from '@bcos-ts/consensus/internal'
 import { decodeSyncPacket } from '@bcos-ts/ledger/internal'
 import { P2pModule } from '@bcos-ts/protocol/ports'
+import type { MessageKind } from '@bcos-ts/testing/simulator'
 import type { FrameMessage, ModelMessage } from './message.ts'
 
 const NAMES = new Map<number, string>([
@@ -64,6 +65,19 @@ const BLOCKS_TYPE = 3
 /** Whether a frame has blocks that its receiver downloads. */
 export function hasBlocks({ protocolId, payload }: FrameMessage): boolean {
   return (protocolId & 0xffff) === P2pModule.sync && payload[0] === BLOCKS_TYPE
+}
+
+/** The first bytes of the packets that bring transactions, and that offer them. */
+const TRANSACTION_TYPES: ReadonlySet<number | undefined> = new Set([1, 4])
+
+/** What a message of a PBFT group carries. */
+export function kindOf(message: ModelMessage): MessageKind | undefined {
+  if (message.kind !== 'p2p') return undefined
+  if ((message.protocolId & 0xffff) === P2pModule.sync)
+    return TRANSACTION_TYPES.has(message.payload[0]) ? 'value' : undefined
+  if (isConsensusFrame(message) && message.packetType >= PbftPacketType.prepareMention)
+    return 'proposal'
+  return envelopeOf(message)?.packetId === PacketId.prepare ? 'proposal' : voteKindOf(message)
 }
 
 /** Whether a frame belongs to consensus, of any group. */

@@ -1,6 +1,6 @@
 /**
- * Single events at a site, each with a deadline for the next value: a restart after an idle time, large values, and
- * disks that stall.
+ * Single events at a site, each with a deadline for the next value: a restart after an idle time, large values,
+ * disks that stall, and slow members.
  * @module
  */
 import {
@@ -17,9 +17,10 @@ import {
   type SimulatedCluster,
   type Site,
   transferMs,
+  trySlowMembers,
 } from '@bcos-ts/testing/simulator'
 import type { Checker } from '../checker.ts'
-import { hasBlocks } from '../model/trace.ts'
+import { hasBlocks, kindOf } from '../model/trace.ts'
 import type { Clients } from './clients.ts'
 import type { GroupMessage, Machine } from './machine.ts'
 
@@ -75,6 +76,41 @@ export class Episodes {
     else if (kind === 'transfer') await this.#transfer()
     else await this.#stallDisks()
     clients.isPaused = false
+  }
+
+  /** A slow disk, a late leader, or leaders that pass their turns. Such a member counts among those that may fail. */
+  async runSlowMembers(): Promise<void> {
+    const { cluster, site, prng, clients, checker, spare, liarsMs, engine, onFault } = this.#init
+    if (liarsMs > 0 || spare === 0) return
+    await this.#catchUp([])
+    const statuses = cluster.nodes().map(({ groups }) => groups[0]?.engine.status())
+    const leader = statuses.findIndex((one) => one && one.leader === one.sealers[one.index])
+    if (checker.violation === undefined && (engine !== 'raft' || leader >= 0)) {
+      const problem = await trySlowMembers<GroupMessage>({
+        cluster,
+        site,
+        prng,
+        spare,
+        soleLeader: engine === 'raft' ? leader : undefined,
+        kindOf: ({ message }) => kindOf(message),
+        answerMs: (machine, limitMs) => this.#answerMs(machine, limitMs),
+        onFault(kind, details) {
+          onFault(kind)
+          cluster.trace(`${kind}: ${details}`)
+        },
+      })
+      if (problem !== undefined) checker.fail(0, problem)
+      await this.#catchUp([])
+    }
+    clients.isPaused = false
+  }
+
+  async #answerMs(machine: number, limitMs: number): Promise<number> {
+    const { cluster, clients, checker } = this.#init
+    const fromMs = cluster.world.nowMs()
+    const { hashText } = clients.sendValue(machine, new Uint8Array(SMALL_BYTES))
+    const isMined = (): boolean => checker.isMined(hashText, this.#heightOf(machine))
+    return (await this.#until(isMined, limitMs)) ? cluster.world.nowMs() - fromMs : Infinity
   }
 
   /** Any subset of an idle group loses its power. Only a quorum needs to run again. */

@@ -159,6 +159,7 @@ export class SimulatedCluster<TMessage, TNode extends SimulatedNode> {
   restoreNetwork(): void {
     this.network.setFaults(HEALTHY_LINKS)
     this.network.drop(() => false)
+    this.network.hold(() => 0)
     this.network.heal()
   }
 

@@ -30,6 +30,7 @@ export class SimulatedDisk {
   readonly tally: { undone: number; torn: number } = { undone: 0, torn: 0 }
   #pending: Pending[] = []
   #freeAtMs = 0
+  #extraMs = 0
   #failure: Error | undefined
 
   constructor(world: World, prng: Prng, options: DiskOptions = FAST) {
@@ -42,7 +43,8 @@ export class SimulatedDisk {
   async write(name: string, bytes: Uint8Array): Promise<void> {
     if (this.#failure !== undefined) throw this.#failure
     const { min, max } = this.#options.latencyMs
-    const atMs = Math.max(this.#freeAtMs, this.#world.nowMs()) + this.#prng.between(min, max)
+    const tookMs = this.#extraMs + this.#prng.between(min, max)
+    const atMs = Math.max(this.#freeAtMs, this.#world.nowMs()) + tookMs
     this.#freeAtMs = atMs
     await new Promise<void>((resolve) => {
       const pending = { name, bytes: bytes.slice(), resolve, isGone: false }
@@ -97,6 +99,11 @@ export class SimulatedDisk {
   /** No write that starts from now on ends within this time. */
   stall(forMs: number): void {
     this.#freeAtMs = Math.max(this.#freeAtMs, this.#world.nowMs() + forMs)
+  }
+
+  /** Each write that starts from now on takes this much longer; 0 repairs the disk. */
+  slowDown(byMs: number): void {
+    this.#extraMs = byMs
   }
 
   /** Lets every write fail with this error, as on a full disk; `undefined` repairs the disk. */

@@ -53,6 +53,7 @@ export class SimulatedNetwork<TMessage> {
   #isCut: (from: number, to: number) => boolean = () => false
   readonly #unlinked = new Set<string>()
   #isDropped: (sent: Sent<TMessage>) => boolean = () => false
+  #heldMs: (sent: Sent<TMessage>) => number = () => 0
 
   readonly #links: Links<TMessage> | undefined
   readonly #uplinks: readonly Uplink[]
@@ -91,6 +92,11 @@ export class SimulatedNetwork<TMessage> {
   /** Messages for which `isDropped` returns true are lost until the next call. For targeted faults. */
   drop(isDropped: (sent: Sent<TMessage>) => boolean): void {
     this.#isDropped = isDropped
+  }
+
+  /** Until the next call, each message waits for this time before it leaves. Later messages may overtake it. */
+  hold(heldMs: (sent: Sent<TMessage>) => number): void {
+    this.#heldMs = heldMs
   }
 
   /** Two nodes that are never connected, as in a network without a full mesh. */
@@ -134,6 +140,12 @@ export class SimulatedNetwork<TMessage> {
 
   send(from: number, to: number, message: TMessage): void {
     for (const watcher of this.#watchers) watcher({ from, to, message })
+    const heldMs = this.#heldMs({ from, to, message })
+    if (heldMs === 0) this.#leave(from, to, message)
+    else this.#world.after(heldMs, () => this.#leave(from, to, message))
+  }
+
+  #leave(from: number, to: number, message: TMessage): void {
     const { delayMs, lossProbability, duplicateProbability } = this.#faults
     // Chance is drawn before the cut is looked at, so that healing a link moves no later draw.
     const isLost = this.#prng.chance(lossProbability) || this.#isDropped({ from, to, message })
