@@ -3,7 +3,7 @@
  * @module
  */
 import type { Block, BlockHeader, Transaction } from '@bcos-ts/protocol'
-import { ENDLESS_GAS } from './model/transaction.ts'
+import { DIFFERING_GAS, ENDLESS_GAS } from './model/transaction.ts'
 
 const BLOCKS_AHEAD_MAX = 1000n
 /** Fifteen seconds, and one for the precision of status messages. */
@@ -42,6 +42,7 @@ export class ContentRules {
     if (groupId !== BigInt(this.#init.groupId)) return 'has a transaction of another group'
     if (blockLimit < BigInt(number)) return 'has an expired transaction'
     if (blockLimit >= BigInt(number) + BLOCKS_AHEAD_MAX) return 'has a premature transaction'
+    if (gas === DIFFERING_GAS) return 'has a transaction with differing results'
     return gas === ENDLESS_GAS ? 'needs too much work' : undefined
   }
 

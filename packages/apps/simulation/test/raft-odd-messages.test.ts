@@ -3,6 +3,7 @@ import { decodeRaftMessage, encodeRaftMessage, type RaftMessage } from '@bcos-ts
 import { Prng } from '@bcos-ts/testing/simulator'
 import { describe, expect, it } from 'vitest'
 import type { ModelMessage } from '../src/model/message.ts'
+import { sidePacketOf } from '../src/model/trace.ts'
 import { inputOf } from './fuzz/inputs.ts'
 import { RAFT } from './raft-cpp-sealer.ts'
 import { RaftGroup } from './raft-group.ts'
@@ -49,7 +50,7 @@ describe.each(SEEDS)('a Raft group, seed %i,', (seed) => {
   it('goes on after a sealer has sent extreme numbers and crashed', async () => {
     const { group, sent, prng } = await recordedGroup(seed)
     const faulty = prng.below(3)
-    const own = sent.filter(({ from, message }) => from === faulty && message.protocolId === RAFT)
+    const own = sent.filter(({ from, message }) => from === faulty && message.protocolId === RAFT && !sidePacketOf(message.payload))
     for (const { to, message } of prng.shuffled(own).slice(0, 40)) {
       const field = prng.pick(['term', 'term', 'height', 'beat', 'acceptedTerm', 'blockNumber'])
       const value = prng.shuffled(EDGES)[0]

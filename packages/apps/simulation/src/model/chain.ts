@@ -37,7 +37,7 @@ import {
   type TransactionCount,
 } from '@bcos-ts/protocol/internal/ports'
 import type { NodeDisk } from '@bcos-ts/testing/simulator'
-import { ENDLESS_GAS } from './transaction.ts'
+import { DIFFERING_GAS, ENDLESS_GAS } from './transaction.ts'
 
 /** Members for the block after this height. */
 export type MembershipSchedule = (height: number) => {
@@ -68,13 +68,16 @@ const RECEIPT: Receipt = {
 }
 
 /** Simulated execution: the new state is a hash of the old state and the block. */
-export function executeModel(parent: BlockHeader, block: Block, suite: CryptoSuite): ExecutedBlock {
+export function executeModel(parent: BlockHeader, block: Block, suite: CryptoSuite, machine = 0): ExecutedBlock {
   const { header, transactions } = block
   if (header.number !== parent.number + 1) {
     throw new BcosError('EXECUTOR_WRONG_PARENT', `block ${header.number}`, { details: {} })
   }
   const stateRoot = suite.hash(
-    concatBytes(parent.stateRoot, ...transactions.map((one) => one.hash)),
+    concatBytes(
+      parent.stateRoot,
+      ...transactions.map(({ gas, hash }) => (gas === DIFFERING_GAS ? Uint8Array.of(machine) : hash)),
+    ),
   )
   const executed: BlockHeader = {
     ...header,
@@ -97,6 +100,8 @@ export function executeModel(parent: BlockHeader, block: Block, suite: CryptoSui
 
 /** The disk and the members of one simulated node's chain. */
 export interface ModelChainInit {
+  /** The number of the machine, on which the result of a defective transaction depends. @default 0 */
+  readonly machine?: number
   readonly disk: NodeDisk
   readonly suite: CryptoSuite
   readonly membering: MembershipSchedule
@@ -305,7 +310,7 @@ export class ModelChain implements BlockStore {
       const details = { scope: 'transaction', index, limit: 0 }
       throw new BcosError('EXECUTOR_WORK_LIMIT', `transaction ${index} never ends`, { details })
     }
-    return executeModel(this.head(), block, this.#init.suite)
+    return executeModel(this.head(), block, this.#init.suite, this.#init.machine)
   }
 
   accountOf(): AccountTotals {

@@ -72,6 +72,7 @@ export class ModelNode {
       identities.map(({ nodeId }) => nodeId),
     )
     this.chain = new ModelChain({
+      machine: environment.index,
       disk: environment.disk,
       suite,
       membering,

@@ -85,7 +85,16 @@ export function isConsensusFrame({ protocolId }: FrameMessage): boolean {
   return (protocolId & 0xffff) === P2pModule.pbft
 }
 
+/** The packets of Raft from type 4 on, which cast no vote. */
+const SIDE_PACKETS = { first: 4, names: ['question', 'report', 'resignation', 'preview', 'result'] }
+
+/** The name of a packet of Raft that casts no vote; `undefined` for every other one. Its first byte is its type. */
+export const sidePacketOf = ([type = 0]: Uint8Array): string | undefined =>
+  SIDE_PACKETS.names[type - SIDE_PACKETS.first]
+
 function describeRaft(payload: Uint8Array): string {
+  const name = sidePacketOf(payload)
+  if (name !== undefined) return `${name} of ${payload.length} bytes`
   const message = decodeRaftMessage(payload)
   const { type, term, height } = message
   switch (message.type) {
@@ -134,7 +143,7 @@ export function envelopeOf(message: ModelMessage): Envelope | undefined {
 
 /** Raft: a hash of the accepted block corresponds to a sign vote in PBFT. */
 export function blockKindOf(message: ModelMessage): VoteKind | undefined {
-  if (message.kind !== 'p2p') return undefined
+  if (message.kind !== 'p2p' || sidePacketOf(message.payload) !== undefined) return undefined
   const read = decodeRaftMessage(message.payload)
   return read.type === 'heartbeat' && read.block.length > 0 ? 'sign' : undefined
 }

@@ -8,6 +8,8 @@ const clients = new WeakMap<CryptoSuite, KeyPair>()
 
 /** The model executes nothing. This gas marks a transaction that needs too much work. */
 export const ENDLESS_GAS = 0xdeadn
+/** This gas marks a transaction for which each machine computes another result. */
+export const DIFFERING_GAS = 0xd1ffn
 
 export interface ModelTransactionOptions {
   readonly height?: number

@@ -1,10 +1,11 @@
+import { bigIntToBytes } from '@bcos-ts/common'
 import { type HashText, type Transaction, TransactionStatus } from '@bcos-ts/protocol'
 import type { CryptoSuite } from '@bcos-ts/protocol/ports'
 import type { Prng, SimulatedCluster } from '@bcos-ts/testing/simulator'
 import type { Checker } from '../checker.ts'
 import type { CompanionKind } from '../model/companion.ts'
 import type { ModelNode } from '../model/node.ts'
-import { modelTransaction } from '../model/transaction.ts'
+import { DIFFERING_GAS, modelTransaction } from '../model/transaction.ts'
 import type { GroupMessage, Machine } from './machine.ts'
 
 /** Lets the checker drop transactions that all nodes have mined. */
@@ -32,7 +33,8 @@ export class Clients {
   isPaused = false
   readonly #init: ClientsInit
   readonly #accepted: Accepted[][]
-  readonly #dropped = new Set<HashText>()
+  /** The status with which each transaction was dropped, if its client has got one. */
+  readonly #dropped = new Map<HashText, number | undefined>()
   #nonce = 0
 
   constructor(init: ClientsInit) {
@@ -76,17 +78,32 @@ export class Clients {
     return transaction
   }
 
+  /** Sends the first transaction of an account to one node of the first group. `isDefective`: its results differ between machines. */
+  sendOfNewAccount(machine: number, isDefective: boolean): Transaction {
+    const { checkers, suite } = this.#init
+    const nonce = ++this.#nonce
+    const transaction = modelTransaction(nonce, suite, {
+      height: checkers[0]?.height() ?? 0,
+      keys: suite.keyPair(suite.hash(bigIntToBytes(BigInt(nonce), 32))),
+      change: isDefective ? { gas: DIFFERING_GAS } : {},
+    })
+    checkers[0]?.onSubmitted(transaction.hashText)
+    this.#submit(0, machine, transaction)
+    return transaction
+  }
+
   #submit(group: number, machine: number, transaction: Transaction): void {
     const { cluster, checkers, isHonest } = this.#init
     const node = cluster.node(machine)?.groups[group]
     // A clock that was set forward expires pending transactions. The client is then notified.
     const isTaken = node?.submit(transaction, (status) => {
-      this.#dropped.add(transaction.hashText)
-      if (status !== TransactionStatus.gasOverflow || !isHonest(machine)) return
-      checkers[group]?.fail(machine, 'progress: an ordinary transaction was dropped for its work')
+      this.#dropped.set(transaction.hashText, status)
+      const isOrdinary = transaction.gas !== DIFFERING_GAS
+      if (status === TransactionStatus.gasOverflow && isOrdinary && isHonest(machine))
+        checkers[group]?.fail(machine, 'progress: an ordinary transaction was dropped for its work')
     })
     if (isTaken === false && this.#init.companion === 'shipping')
-      this.#dropped.add(transaction.hashText)
+      this.#dropped.set(transaction.hashText, undefined)
     if (node === undefined || isTaken !== true || !isHonest(machine)) return
     this.#accepted[group]?.push({ transaction, node })
   }
@@ -94,6 +111,10 @@ export class Clients {
   /** Whether its client was notified that it will not be mined. */
   isDropped(transaction: HashText): boolean {
     return this.#dropped.has(transaction)
+  }
+
+  statusOfDrop(transaction: HashText): number | undefined {
+    return this.#dropped.get(transaction)
   }
 
   /**

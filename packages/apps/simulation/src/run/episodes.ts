@@ -22,6 +22,7 @@ import {
 import type { Checker } from '../checker.ts'
 import { hasBlocks, kindOf } from '../model/trace.ts'
 import type { Clients } from './clients.ts'
+import { runDefects } from './defect-episode.ts'
 import type { GroupMessage, Machine } from './machine.ts'
 
 export interface EpisodesInit {
@@ -75,6 +76,15 @@ export class Episodes {
     if (kind === 'restart') await this.#restart()
     else if (kind === 'transfer') await this.#transfer()
     else await this.#stallDisks()
+    clients.isPaused = false
+  }
+
+  /** Transactions with differing results, with or without other load. */
+  async runDefects(): Promise<void> {
+    const { prng, clients } = this.#init
+    await this.#catchUp([])
+    clients.isPaused = prng.chance(0.5)
+    await runDefects(this.#init)
     clients.isPaused = false
   }
 

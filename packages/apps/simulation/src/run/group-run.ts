@@ -174,6 +174,7 @@ class GroupRun {
       await this.#recover()
       for (let i = 0; i < EPISODES_IN_A_ROUND && this.#violation() === undefined; i++)
         await this.#episodes?.run()
+      if (this.#violation() === undefined) await this.#episodes?.runDefects()
       if (this.#violation() === undefined) await this.#episodes?.runSlowMembers()
       await this.#runTo(world.nowMs() + this.#prng.between(CALM_MS.min, CALM_MS.max))
       onProgress?.(this.#report())

@@ -21,7 +21,7 @@ export interface RunOptions {
   readonly faults: FaultMix
   /**
    * The seed draws narrow links, distances and slow disks. Episodes follow each period of faults: restarts after an idle
-   * time, large values, disks that stall, and slow members. Default false.
+   * time, large values, disks that stall, transactions with differing results, and slow members. Default false.
    */
   readonly hasSite?: boolean
   /** Simulated time. */
