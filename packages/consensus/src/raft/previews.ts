@@ -35,7 +35,7 @@ export interface PreviewsInit {
 interface Comparison {
   readonly term: number
   readonly proposal: CompleteProposal
-  /** The executed hash of each sealer that has answered, and of this one. */
+  /** The executed hash of each sealer that has answered, and of this one when it has executed the block. */
   readonly results: Map<NodeId, HashText>
   /** For each follower that has got the block: the last heartbeat before it, and its answers to later ones. */
   readonly sent: Map<NodeId, { beat: number; misses: number; missesMax: number }>
@@ -66,23 +66,36 @@ export class Previews {
   trySeal(state: RaftState): Sealing | 'differs' {
     if (state.role !== 'leader' || this.#comparison?.term !== state.term)
       this.#comparison = undefined
-    if (this.#comparison !== undefined) return this.#conclude(this.#comparison, state)
-    const sealing = this.#init.sealer.trySeal(state)
-    const { proposal } = sealing
-    const executed = proposal && this.#isPossible(state) && this.#init.sealer.execute(proposal)
-    if (proposal !== undefined) this.#holders = new Set()
-    if (proposal === undefined || !executed) return sealing
-    const results = new Map([[this.#init.host.self, toHex(executed.hash)]])
+    const { host, sealer } = this.#init
+    if (this.#comparison?.results.has(host.self) === true)
+      return this.#conclude(this.#comparison, state)
+    const sealing = sealer.trySeal(state)
+    const { proposal, planned = proposal } = sealing
+    if (planned !== undefined) this.#holders = new Set()
+    if (planned === undefined || !this.#isPossible(state)) {
+      this.#comparison = undefined
+      return sealing
+    }
+    const comparison = this.#open(planned, state)
+    const executed = proposal && sealer.execute(proposal)
+    if (executed === undefined) return { untilMs: sealing.untilMs }
+    comparison.results.set(host.self, toHex(executed.hash))
+    return this.#conclude(comparison, state)
+  }
+
+  /** The comparison of this block. A new one begins by sending the block. */
+  #open(proposal: CompleteProposal, state: RaftState): Comparison {
+    if (this.#comparison?.proposal.hash === proposal.hash) return this.#comparison
     const { term, committee } = state
-    this.#comparison = { term, proposal, results, sent: new Map(), endsAtMs: Infinity }
+    this.#comparison = { term, proposal, results: new Map(), sent: new Map(), endsAtMs: Infinity }
     const asEntry = { ...state, entry: { term, proposal } }
     const to = committee.sealers.filter((_, index) => needsEntry(asEntry, index))
     this.#send(this.#comparison, to, state)
-    return { untilMs: Infinity }
+    return this.#comparison
   }
 
   onMessage(state: RaftState, from: NodeId, message: PreviewMessage): void {
-    const { host, sealer, sender, clock } = this.#init
+    const { host, sealer, sender } = this.#init
     if (message.type === 'preview') {
       const proposal = proposalIn(message, { host, state })
       if (proposal === undefined || host.chain.head().number !== state.head.number) return
@@ -91,12 +104,8 @@ export class Previews {
       const result = { proposal: proposal.hash, executed: executed ? toHex(executed.hash) : NO_HASH }
       return sender.post([from], () => encodePreviewMessage({ type: 'result', ...result }))
     }
-    const comparison = this.#comparison
-    if (comparison?.proposal.hash !== message.proposal) return
-    comparison.results.set(from, message.executed)
-    if (message.executed === comparison.results.get(host.self)) return
-    const waitMs = Math.min(WAIT_MS.first * 2 ** this.#failures, WAIT_MS.max)
-    comparison.endsAtMs = Math.min(comparison.endsAtMs, clock.nowMs() + waitMs)
+    if (this.#comparison?.proposal.hash === message.proposal)
+      this.#comparison.results.set(from, message.executed)
   }
 
   /** Learns from a message of the protocol, and completes a heartbeat that names the block which this follower has previewed. */
@@ -147,8 +156,12 @@ export class Previews {
 
   #conclude(comparison: Comparison, state: RaftState): Sealing | 'differs' {
     const { host, clock, logger } = this.#init
-    const { proposal, results, sent, endsAtMs } = comparison
+    const { proposal, results, sent } = comparison
     const own = results.get(host.self)
+    const waitMs = Math.min(WAIT_MS.first * 2 ** this.#failures, WAIT_MS.max)
+    if (results.values().some((hash) => hash !== own))
+      comparison.endsAtMs = Math.min(comparison.endsAtMs, clock.nowMs() + waitMs)
+    const { endsAtMs } = comparison
     const agreeing = Map.groupBy(results.values(), (hash) => hash)
     agreeing.delete(NO_HASH)
     const largest = Math.max(...agreeing.values().map(({ length }) => length))

@@ -1,5 +1,5 @@
 import { type Clock, isBcosError, type Logger } from '@bcos-ts/common'
-import { SEALED_BYTES_MAX, type Transaction } from '@bcos-ts/protocol/internal'
+import { type Block, SEALED_BYTES_MAX, type Transaction } from '@bcos-ts/protocol/internal'
 import { encodedBytesOf } from '@bcos-ts/protocol/internal/codecs'
 import type { ExecutedBlock } from '@bcos-ts/protocol/ports'
 import { viewChain } from '../driver/chain-view.ts'
@@ -23,6 +23,8 @@ const COMPARED_SHARE = 0.75
 /** A new block, or the time of the next attempt. */
 export interface Sealing {
   readonly proposal?: CompleteProposal
+  /** A block that may take long, and that the next attempt executes. Followers that execute it meanwhile do not miss their leader. */
+  readonly planned?: CompleteProposal
   readonly untilMs: number
 }
 
@@ -44,8 +46,8 @@ export class RaftSealer {
   readonly #logger: Logger
   readonly #times: WorkTimes
   readonly #pace = new Pace()
-  /** The transactions that remain of a block that was too long, and the number of its parent. */
-  #shortened: { readonly parent: number; readonly transactions: readonly Transaction[] } | undefined
+  /** The block that the next attempt executes without a trial: what remains of one that was too long, or one with a slow transaction. */
+  #planned: Block | undefined
   /** Execution result of one proposal at this height. The leader executes its block before it proposes it. */
   #executed: { readonly hash: string; readonly block: ExecutedBlock } | undefined
 
@@ -67,11 +69,10 @@ export class RaftSealer {
     if (!isTurnToSealRaft(state)) return { untilMs: Infinity }
     const nowMs = this.#clock.nowMs()
     if (this.#sync.isSyncing()) return { untilMs: nowMs + SYNC_POLL_MS }
-    const shortened = this.#shortened
-    this.#shortened = undefined
-    if (shortened?.parent === this.#host.chain.head().number) {
-      return this.#seal(shortened.transactions, state.committee, false)
-    }
+    const planned = this.#planned
+    this.#planned = undefined
+    if (planned?.header.number === this.#host.chain.head().number + 1)
+      return this.#seal(planned, state.committee, false)
     // An idle leader seals nothing. Raft never commits empty blocks, and heartbeats show that the leader is alive.
     if (pool.size() === 0) return { untilMs: Infinity }
     const { txCountLimit } = viewChain(this.#host)
@@ -97,18 +98,28 @@ export class RaftSealer {
     const transactions = pool.fetch(txCountLimit, new Set(), SEALED_BYTES_MAX)
     // A pool with transactions may still give none, because their senders may be paused.
     if (transactions.length === 0) return { untilMs: nowMs + SYNC_POLL_MS }
-    return this.#seal(transactions, committee, true)
+    const block = this.#blockOf(transactions, committee)
+    return pool.suspects?.hasSlow(transactions) === true
+      ? this.#plan(block)
+      : this.#seal(block, committee, true)
+  }
+
+  #blockOf(transactions: readonly Transaction[], committee: RaftState['committee']): Block {
+    const { chain, blockClock, suite, rules } = this.#host
+    const parts = { parent: chain.head(), parentHash: chain.headHash(), transactions, committee }
+    return proposalBlock({ ...parts, rules, nowMs: blockClock.nowMs() }, suite)
+  }
+
+  /** Leaves the execution to a later attempt, so that messages can be sent before it. */
+  #plan(block: Block): Sealing {
+    this.#planned = block
+    return { planned: completeProposal(block, this.#host.suite), untilMs: this.#clock.nowMs() + 1 }
   }
 
   /** Executes a block and then proposes it. A majority must not accept a block that cannot be executed: it would block the group permanently. */
-  #seal(
-    transactions: readonly Transaction[],
-    committee: RaftState['committee'],
-    isTrial: boolean,
-  ): Sealing {
-    const { chain, blockClock, suite, rules } = this.#host
-    const parts = { parent: chain.head(), parentHash: chain.headHash(), transactions, committee }
-    const block = proposalBlock({ ...parts, rules, nowMs: blockClock.nowMs() }, suite)
+  #seal(block: Block, committee: RaftState['committee'], isTrial: boolean): Sealing {
+    const { suite } = this.#host
+    const { transactions } = block
     const startMs = this.#clock.nowMs()
     const result = executeWithinLimit(block, this.#host, { isTrial })
     if ('reason' in result) {
@@ -118,12 +129,7 @@ export class RaftSealer {
         return { untilMs: this.#clock.nowMs() + EMPTY_BLOCK_INTERVAL_MS }
       }
       if (fitting === 0) return { untilMs: this.#clock.nowMs() }
-      // The shortened block is executed in a later attempt, so that heartbeats can be sent between the two executions.
-      this.#shortened = {
-        parent: parts.parent.number,
-        transactions: transactions.slice(0, fitting),
-      }
-      return { untilMs: this.#clock.nowMs() + 1 }
+      return this.#plan(this.#blockOf(transactions.slice(0, fitting), committee))
     }
     this.#times.note(block.header.number, {
       execution: COMPARED_SHARE * (this.#clock.nowMs() - startMs),

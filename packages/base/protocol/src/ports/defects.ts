@@ -46,6 +46,8 @@ export interface FailedExecution {
 export interface Suspects {
   /** The time limit for each transaction of a proposed block. `isTrial`: this node leads, and has not proposed the block yet. */
   timeLimitMs(transactions: readonly Transaction[], isTrial: boolean): number
+  /** Whether one of these transactions was suspected of a timeout, and has passed its solo run. */
+  hasSlow(transactions: readonly Transaction[]): boolean
   noteFailure(failure: FailedExecution): void
   /**
    * A proposal has failed, and sealers have computed different results for it. `isProven`: so many differ that faulty

@@ -79,9 +79,12 @@ export class SuspectTransactions implements Suspects {
   }
 
   timeLimitMs(transactions: readonly Transaction[], isTrial: boolean): number {
-    const hasPassed = (one: Transaction): boolean => this.#find(one)?.solo === 'passed'
-    const isUntried = isTrial && (this.#suspects.size === 0 || !transactions.some(hasPassed))
-    return isUntried ? UNTRIED_MS : this.#fullLimitMs()
+    return isTrial && !this.hasSlow(transactions) ? UNTRIED_MS : this.#fullLimitMs()
+  }
+
+  hasSlow(transactions: readonly Transaction[]): boolean {
+    const isSlow = (suspect?: Suspect) => suspect?.solo === 'passed' && suspect.defect === 'timeout'
+    return this.#suspects.size > 0 && transactions.some((one) => isSlow(this.#find(one)))
   }
 
   noteFailure({ transactions, index, defect, timeLimitMs, reason }: FailedExecution): void {
