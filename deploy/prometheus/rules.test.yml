@@ -56,7 +56,31 @@ tests:
         exp_alerts:
           - exp_labels: { severity: warning }
             exp_annotations:
-              summary: The node is behind its group, and refuses transactions. Check its network and disk.
+              summary: The node is behind its group, and may refuse transactions. Check its network and disk.
+  - interval: 30s
+    input_series:
+      - { series: 'bcos_blocks_behind', values: 1+0x41 }
+      - { series: 'bcos_block_number', values: 0+1x20 20+0x20 }
+    alert_rule_test:
+      - { alertname: BcosNodeBehind, eval_time: 12m }
+      - alertname: BcosNodeBehind
+        eval_time: 17m
+        exp_alerts:
+          - exp_labels: { severity: warning }
+            exp_annotations:
+              summary: The node is behind its group, and may refuse transactions. Check its network and disk.
+  - interval: 30s
+    input_series:
+      - { series: 'bcos_damaged_files{group="1"}', values: 0+0x20 1+0x20 0+0x5 }
+    alert_rule_test:
+      - { alertname: BcosDataDamaged, eval_time: 10m }
+      - alertname: BcosDataDamaged
+        eval_time: 17m
+        exp_alerts:
+          - exp_labels: { severity: critical, group: '1' }
+            exp_annotations:
+              summary: Stored blocks or rows are damaged. bcos-ts doctor names the file and the remedy.
+      - { alertname: BcosDataDamaged, eval_time: 22m }
   - interval: 30s
     input_series:
       - { series: 'bcos_disk_free_bytes', values: 16+0x20 14+0x20 }

@@ -19,17 +19,23 @@ groups:
         labels: { severity: critical }
         annotations:
           summary: Execution differs from the group. Run bcos-ts difference.
+      - alert: BcosDataDamaged
+        expr: bcos_damaged_files > 0
+        labels: { severity: critical }
+        annotations:
+          summary: Stored blocks or rows are damaged. bcos-ts doctor names the file and the remedy.
       - alert: BcosTransactionsWait
         expr: bcos_stall_seconds > 0
         labels: { severity: warning }
         annotations:
           summary: 'Transactions wait, and no block comes. Likely cause: {{ $labels.cause }}. Run bcos-ts doctor.'
       - alert: BcosNodeBehind
-        expr: bcos_blocks_behind > 20
+        # In a quiet group, a node that adds no blocks would need hours to be 20 behind.
+        expr: bcos_blocks_behind > 20 or (bcos_blocks_behind > 0 and changes(bcos_block_number[2m]) == 0)
         for: 2m
         labels: { severity: warning }
         annotations:
-          summary: The node is behind its group, and refuses transactions. Check its network and disk.
+          summary: The node is behind its group, and may refuse transactions. Check its network and disk.
       - alert: BcosDiskLow
         expr: bcos_disk_free_bytes / bcos_disk_size_bytes < 0.15
         for: 5m

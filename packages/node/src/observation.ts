@@ -1,4 +1,5 @@
-import { resolve } from 'node:path'
+import { join, resolve } from 'node:path'
+import { damageOfGroup } from '@bcos-ts/chain-data/internal'
 import { isBcosError, type Metrics, systemClock } from '@bcos-ts/common'
 import { certificatesFromPem } from '@bcos-ts/crypto/certificate'
 import type { NodeService } from '@bcos-ts/protocol/ports'
@@ -24,18 +25,20 @@ export function observation(
 ): Pick<HttpServerInit, 'scrape' | 'probes'> {
   return {
     scrape: async () => {
-      const machine = files === undefined ? [] : await samplesOfMachine(machineOf(files()))
+      const machine = files === undefined ? [] : await samplesOfMachine(machineOf(files(), node))
       return scrapeMetrics(node, metrics, [...samplesOfHealth(node), ...machine])
     },
     probes: healthProbes((groupId) => healthOf(node, groupId)),
   }
 }
 
-function machineOf({ folder, config, node, channel, rpc }: FilesInUse): Machine {
+function machineOf({ folder, config, node, channel, rpc }: FilesInUse, service: NodeService): Machine {
+  const data = resolve(folder, config.group.dataPath)
+  const groups = [...service.groups().map(({ id }) => id), ...(service.waitingGroups?.() ?? [])]
   return {
     folders: {
       node: folder,
-      data: resolve(folder, config.group.dataPath),
+      data,
       log: resolve(folder, config.log.path),
     },
     expiriesMs: {
@@ -44,6 +47,7 @@ function machineOf({ folder, config, node, channel, rpc }: FilesInUse): Machine 
       authority: [node, channel].flatMap(({ ca }) => expiriesOf(() => ca)),
       ...(rpc !== undefined && { rpc: expiriesOf(() => rpc) }),
     },
+    damagedFiles: new Map(groups.map((id) => [id, damageOfGroup(join(data, `group${id}`)).length])),
     token: node.tokenKey?.token,
     nowMs: systemClock.nowMs(),
   }

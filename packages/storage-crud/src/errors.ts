@@ -308,6 +308,9 @@ export class ArchiveError extends StorageError<
   }
 }
 
+/** An archive can be reached, but the file with a block is missing, cut or changed. */
+export class DamagedArchiveError extends ArchiveError {}
+
 /** An archived block is being loaded from an object storage. Repeat the read after `ready`. */
 export class ArchiveLoadingError extends StorageError<
   'STORAGE_ARCHIVE_LOADING',

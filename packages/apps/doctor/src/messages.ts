@@ -60,6 +60,13 @@ const TEXTS = {
   levelDbLarge: 'LevelDB has {size} GiB of rows, which makes each transaction slower',
   levelDbRemedy:
     'Stop the node, and run "bcos-ts move FOLDER -g {group} --to embedded --engine rocksdb".',
+  fileDamaged: '{file} is damaged: {reason}',
+  databaseDamagedRemedy:
+    'Stop the node, rename the folder {folder}, keep the votes beside it, and start the node: it downloads the blocks from its peers. In a group with one node, restore a backup instead.',
+  serverDamaged: 'rows on the database server are damaged: {reason}',
+  serverDamagedRemedy:
+    'Stop the node, set a new storage.db_name in group.{group}.ini, and start it: it downloads the blocks from its peers. In a group with one node, restore a backup there first.',
+  archiveDamaged: 'the archive is damaged ({file}): {reason}',
   groupArchive: 'group {group}: archive',
   archivedUpTo: 'has {last} of {height} blocks',
   archiveLost: 'block {block} has left the database, and {place} has no intact file with it',

@@ -19,6 +19,7 @@ import { isWaiting } from '@bcos-ts/provision/internal/twin'
 import { checkAccess, checkIssuer, checkRulesInForce } from './access.ts'
 import { examineAlliance, withMemberRemedy, withRecovery } from './alliance.ts'
 import { checkCertificates, nodeIdOfPem } from './certificates.ts'
+import { checkDamage } from './damage.ts'
 import { checkDatabases } from './databases.ts'
 import { checkDisks } from './disk.ts'
 import { checkDocuments } from './documents.ts'
@@ -50,6 +51,7 @@ export async function examineNode(
     ...withRecovery(folder, await checkOwnFiles(found, clock)),
     ...(await checkIssuer(files, timers)),
     ...(await checkDisks(groups, clock.nowMs())),
+    ...checkDamage(groups),
     ...checkEngines(groups),
   ]
   try {
@@ -75,7 +77,7 @@ export async function examineNodeBriefly(
   const found = await readFiles(join(folder, 'config.ini'))
   if (!('files' in found)) return [found]
   const { files, groups, suite } = found
-  const own = [...(await checkOwnFiles(found, clock)), ...(await checkDisks(groups, clock.nowMs()))]
+  const own = [...(await checkOwnFiles(found, clock)), ...(await checkDisks(groups, clock.nowMs())), ...checkDamage(groups)]
   if (isWaiting(folder, clock.nowMs())) return own
   try {
     const view = await viewRunningNode(files, { mustAnswerInMs: TIMEOUT_MS })

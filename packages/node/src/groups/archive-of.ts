@@ -12,8 +12,9 @@ export function archiveOf(
     genesis: { groupId, rules },
     suite,
     neverBlocks,
+    dataFolder,
     ...rest
-  }: Pick<GroupSettings, 'genesis' | 'config' | 'settingsFile'> & {
+  }: Pick<GroupSettings, 'genesis' | 'config' | 'settingsFile' | 'dataFolder'> & {
     readonly suite?: CryptoSuite
     /** Loads the blocks of a folder in the background, like those of a bucket. */
     readonly neverBlocks?: boolean
@@ -21,7 +22,7 @@ export function archiveOf(
   cipher?: BackupCipher,
   metrics?: Metrics,
 ): BlockArchive {
-  return openArchive(archivePlaceOf(rest), { groupId, cipher, suite, rules, neverBlocks }, metrics)
+  return openArchive(archivePlaceOf(rest), { groupId, cipher, suite, rules, neverBlocks, dataFolder }, metrics)
 }
 
 /** A folder, or the address of a bucket. */

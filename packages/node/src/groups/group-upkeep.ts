@@ -1,8 +1,8 @@
-import { Archiver, recordDiskUse } from '@bcos-ts/chain-data/internal'
+import { Archiver, recordDiskUse, watchRepairs } from '@bcos-ts/chain-data/internal'
 import { type Startable, stopAll } from '@bcos-ts/common'
 import type { BlockStore } from '@bcos-ts/protocol/ports'
 import { whyNot } from '../parts/features.ts'
-import { archivePlaceOf } from './archive-of.ts'
+import { archiveOf, archivePlaceOf } from './archive-of.ts'
 import type { GroupContext } from './group-components.ts'
 import { threadProgramOf } from './group-threads.ts'
 import type { OpenStorage } from './open-storage.ts'
@@ -17,8 +17,9 @@ export function startUpkeep(
   }: Pick<OpenStorage, 'database' | 'storage'> & { readonly chain: BlockStore },
 ): Startable {
   const { dataFolder, settingsFile } = settings
-  const { self, clock, timers, logger } = components
-  const all = [recordDiskUse(dataFolder, { chain, clock, logger })]
+  const { self, clock, timers, logger, suite, encryption } = components
+  const openArchive = () => archiveOf({ ...settings, neverBlocks: true, suite }, encryption?.entries)
+  const all = [recordDiskUse(dataFolder, { chain, clock, logger }), watchRepairs(dataFolder, { database, openArchive })]
   const { keptBlocks } = settings.config.storage
   const place = archivePlaceOf(settings)
   const isOffered = whyNot('archiving while running', parts) === undefined
@@ -28,7 +29,7 @@ export function startUpkeep(
     const init = { dataFolder, settingsFile, groupId, place, keptBlocks, thread, self }
     all.push(new Archiver(init, { chain, storage, database, timers, logger }))
   }
-  // The disk recorder and the archiver start synchronously.
+  // All these parts start synchronously.
   for (const part of all) void part.start()
   return { start: () => {}, stop: () => stopAll(all) }
 }

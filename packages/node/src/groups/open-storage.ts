@@ -46,7 +46,7 @@ export interface OpenStorage {
   readonly lock: readonly Startable[]
   readonly storage: StorageWithHistory
   /** The rows as the database has them, without cache and archive. */
-  readonly database: Pick<EngineStorage, 'select' | 'openBlock'>
+  readonly database: Pick<EngineStorage, 'select' | 'openBlock' | 'scan' | 'committedBlock'>
   readonly votes: VoteStore & Startable
   /** The highest block that the storage ever had, or `undefined` for a new one. Call it after the start. */
   readonly readKnownBlock: () => number | undefined

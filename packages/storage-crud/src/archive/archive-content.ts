@@ -1,7 +1,7 @@
 import { gunzipSync } from 'node:zlib'
 import { fromUtf8, isBcosError, messageOf } from '@bcos-ts/common/internal'
 import type { BackupCipher } from '../backup/backup-file.ts'
-import { ArchiveError } from '../errors.ts'
+import { type ArchiveError, DamagedArchiveError } from '../errors.ts'
 
 export const TITLE = 'bcos-ts archive 1\n'
 export const ENCRYPTED_TITLE = 'bcos-ts encrypted archive 1\n'
@@ -71,7 +71,7 @@ export class ArchiveContent {
   }
 
   #damage(reason: string, cause?: unknown): ArchiveError {
-    return new ArchiveError(this.#place.path, reason, cause)
+    return new DamagedArchiveError(this.#place.path, reason, cause)
   }
 }
 

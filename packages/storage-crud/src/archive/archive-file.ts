@@ -19,7 +19,7 @@ import {
 import { gzipSync } from 'node:zlib'
 import { concatBytes, equalBytes, utf8 } from '@bcos-ts/common'
 import type { BackupCipher } from '../backup/backup-file.ts'
-import { ArchiveError } from '../errors.ts'
+import { DamagedArchiveError } from '../errors.ts'
 import {
   ArchiveContent,
   type ArchivePiece,
@@ -103,7 +103,7 @@ export function checkArchive(path: string): void {
   const end = bytes.length - DIGEST_BYTES
   const digest = createHash('sha256').update(bytes.subarray(0, end)).digest()
   if (end < 0 || !equalBytes(digest, bytes.subarray(end))) {
-    throw new ArchiveError(path, 'its checksum is wrong')
+    throw new DamagedArchiveError(path, 'its checksum is wrong')
   }
 }
 
@@ -141,7 +141,7 @@ export class ArchiveFile {
     const bytes = new Uint8Array(Math.max(0, length))
     const isInside = at >= 0 && length >= 0
     const count = isInside ? readSync(this.#file, bytes, 0, length, at) : -1
-    if (count < length) throw new ArchiveError(this.#path, 'it is truncated')
+    if (count < length) throw new DamagedArchiveError(this.#path, 'it is truncated')
     return bytes
   }
 }

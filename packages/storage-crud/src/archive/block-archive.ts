@@ -1,7 +1,8 @@
 import { existsSync, readdirSync } from 'node:fs'
-import { isAbsolute, join } from 'node:path'
+import { basename, isAbsolute, join } from 'node:path'
 import type { BackupCipher } from '../backup/backup-file.ts'
-import { ArchiveError } from '../errors.ts'
+import { noteDamage } from '../damage/damage-notes.ts'
+import { ArchiveError, DamagedArchiveError } from '../errors.ts'
 import { ArchiveFile } from './archive-file.ts'
 import { archivesAmong, type ArchivedRange } from './archive-names.ts'
 import { type ArchiveBucket, BucketArchive } from './bucket-archive.ts'
@@ -42,6 +43,8 @@ export interface BlockArchiveInit {
   readonly bucket?: ArchiveBucket | undefined
   /** Validates each block that is read, and returns the reason if it is invalid. A checksum does not detect a deliberate change. */
   readonly faultOf?: ((block: Uint8Array) => string | undefined) | undefined
+  /** The data folder of the group, in which a missing or damaged file is noted. @default it is not noted */
+  readonly dataFolder?: string | undefined
 }
 
 /** The archived blocks of a group. Files are opened when a block is needed. */
@@ -59,12 +62,26 @@ export class BlockArchive {
 
   /** Reads an encoded block. Throws `STORAGE_ARCHIVE` when the file with this block is missing or damaged. */
   block(number: number): Uint8Array {
+    try {
+      return this.#checked(number)
+    } catch (error) {
+      const { dataFolder } = this.#init
+      if (error instanceof DamagedArchiveError && dataFolder !== undefined) {
+        const { place, reason } = error.details
+        const subject = place.endsWith('.archive') ? basename(place) : 'archive'
+        noteDamage(dataFolder, { subject, reason, block: number })
+      }
+      throw error
+    }
+  }
+
+  #checked(number: number): Uint8Array {
     const { folder, bucket, faultOf } = this.#init
     const block = this.#read(number)
     const fault = faultOf?.(block)
     if (fault === undefined) return block
     this.#inBucket?.forget(number)
-    throw new ArchiveError(
+    throw new DamagedArchiveError(
       `${bucket?.place ?? folder}`,
       `in the file with block ${number}, ${fault}`,
     )
@@ -85,7 +102,7 @@ export class BlockArchive {
       range = this.#files.find(isIn)
     }
     if (range === undefined) {
-      throw new ArchiveError(folder, `the file of group ${groupId} with block ${number} is missing`)
+      throw new DamagedArchiveError(folder, `the file of group ${groupId} with block ${number} is missing`)
     }
     let file = this.#open.get(range.path)
     if (file === undefined) {

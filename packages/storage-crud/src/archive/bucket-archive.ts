@@ -1,6 +1,6 @@
 import { LruMap, messageOf } from '@bcos-ts/common/internal'
 import type { BackupCipher } from '../backup/backup-file.ts'
-import { ArchiveError, ArchiveLoadingError } from '../errors.ts'
+import { ArchiveError, ArchiveLoadingError, DamagedArchiveError } from '../errors.ts'
 import {
   ArchiveContent,
   type ArchivePiece,
@@ -93,7 +93,7 @@ export class BucketArchive {
       }
       const name = this.#fileOf(number)
       if (name === undefined) {
-        throw this.#error(`the file of group ${this.#groupId} with block ${number} is missing`)
+        throw this.#damage(`the file of group ${this.#groupId} with block ${number} is missing`)
       }
       const content = this.#contents.get(name) ?? (await this.#openFile(name))
       const piece = content.pieceOf(number)
@@ -111,12 +111,12 @@ export class BucketArchive {
 
   async #openFile(name: string): Promise<ArchiveContent> {
     const { bytes: title, size } = await this.#bucket.read(name, 0, ENCRYPTED_TITLE.length)
-    if (size < TAIL_BYTES) throw this.#error(`${name} is truncated`)
+    if (size < TAIL_BYTES) throw this.#damage(`${name} is truncated`)
     const from = Math.max(0, size - END_BYTES)
     const { bytes: end } = await this.#bucket.read(name, from, size - from)
     const at = indexStart(end.subarray(-TAIL_BYTES))
     const length = size - TAIL_BYTES - at
-    if (length < 0) throw this.#error(`${name} is truncated`)
+    if (length < 0) throw this.#damage(`${name} is truncated`)
     const index =
       at >= from
         ? end.subarray(at - from, -TAIL_BYTES)
@@ -125,6 +125,10 @@ export class BucketArchive {
     const content = this.#contents.get(name) ?? new ArchiveContent(place, title, index)
     this.#contents.set(name, content)
     return content
+  }
+
+  #damage(reason: string): ArchiveError {
+    return new DamagedArchiveError(this.#bucket.place, reason)
   }
 
   #error(reason: string, cause?: unknown): ArchiveError {

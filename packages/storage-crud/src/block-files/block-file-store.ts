@@ -4,13 +4,15 @@
  * @module
  */
 import { brotliDecompressSync } from 'node:zlib'
-import { equalBytes, type Logger, LruMap, silentLogger } from '@bcos-ts/common/internal'
+import { equalBytes, isBcosError, type Logger, LruMap, silentLogger } from '@bcos-ts/common/internal'
 import type { BlockBytes } from '@bcos-ts/protocol/internal/codecs'
 import type { ByteRange, ByteReader, ByteStore, ByteView, ByteWrite } from '@bcos-ts/protocol/ports'
 import type { StoreCipher } from '../bytes/encrypted-store.ts'
 import { asKey, asWrite } from '../bytes/store-arguments.ts'
-import { DamagedDatabaseError } from '../errors.ts'
-import { BlockFolder, type Extent } from './block-folder.ts'
+import { noteDamage, ROWS } from '../damage/damage-notes.ts'
+import { reasonOf } from '../drivers/disk-refusal.ts'
+import { type CorruptStorageError, DamagedDatabaseError } from '../errors.ts'
+import { BlockFolder, type Extent, nameOf } from './block-folder.ts'
 import { type BlockRecord, BlockWriter, joined } from './block-writer.ts'
 import { filesOf, isBlockKey, isFileKey, recordOf, validPartOf, WITHOUT_BLOCKS } from './entries.ts'
 import { blockOf, cutIntoPieces, decodeLayout, openPiece, rangeOf } from './pieces.ts'
@@ -40,6 +42,8 @@ export interface BlockFileStore extends ByteStore {
   compact(): Promise<void>
   /** Removes the files whose blocks have all been replaced. An older view then gets the replacements. */
   freeFiles?(): Promise<void>
+  /** Reads a file slowly, and says whether its blocks are intact or no longer needed. */
+  isIntact?(file: number, signal: AbortSignal): Promise<boolean>
 }
 
 /** The size from which a block goes to a file: about 45 transfers. Smaller blocks stay in the database, where they need no second sync. */
@@ -47,10 +51,13 @@ const FILED_FROM_BYTES = 32_768
 const FILE_BYTES_DEFAULT = 67_108_864
 /** Number of decompressed pieces that are kept, because a client often reads the receipts of a block one after the other. */
 const PIECES_KEPT = 32
+/** How LevelDB and RocksDB report a table that is changed, cut or missing. */
+const OF_DAMAGED_TABLE = /Corruption|\.(?:ldb|sst): (?:No such file|Is a dir|Invalid arg|Input\/output)/
 
 /**
  * A layer between the tables and a store with checksums or encryption. It moves the large blocks at the start of a batch to files. Blocks
- * later in the batch stay in `inner`, because all entries before them would have to be copied while their file is written.
+ * later in the batch stay in `inner`, because all entries before them would have to be copied while their file is written. Every read of
+ * an embedded database passes it on every thread, so it also notes the damage that these reads find.
  */
 export function blockFileStore(inner: ByteStore, init: BlockFileStoreInit): BlockFileStore {
   return new FiledBlocks(inner, init)
@@ -85,7 +92,8 @@ class FiledBlocks implements BlockFileStore {
       }
       await this.freeFiles()
       this.#checking = new AbortController()
-      void this.#check(files.toReversed(), this.#checking.signal)
+      // The check fails only when the database itself cannot be read, which its own checks report.
+      this.#check(files.toReversed(), this.#checking.signal).catch(() => {})
     } catch (error) {
       await this.#inner.stop()
       throw error
@@ -102,6 +110,33 @@ class FiledBlocks implements BlockFileStore {
       const { message, code } =
         typeof damage === 'string' ? new DamagedDatabaseError(path, damage) : damage
       logger.error(message, { code })
+      if (typeof damage === 'string') noteDamage(path, { subject: nameOf(valid.file), reason: damage })
+    }
+  }
+
+  async isIntact(file: number, signal: AbortSignal): Promise<boolean> {
+    const valid = validPartOf(this.#inner, file)
+    return valid === undefined || (await this.#folder.damageOf(valid, signal)) === undefined
+  }
+
+  /** Notes the error of a read or write of the database if it means damage, and returns it. */
+  #noted(error: unknown): unknown {
+    const isCorrupt = isBcosError<CorruptStorageError>(error, 'STORAGE_CORRUPT')
+    const reason = isCorrupt ? error.details.reason : reasonOf(error)
+    if (isCorrupt || OF_DAMAGED_TABLE.test(reason))
+      noteDamage(this.#init.path, { subject: ROWS, reason })
+    return error
+  }
+
+  /** Reads a range of a file, and notes its damage. A file whose blocks have all left may be gone. */
+  #read(extent: Extent): Uint8Array {
+    try {
+      return this.#folder.read(extent)
+    } catch (error) {
+      const isCorrupt = isBcosError<CorruptStorageError>(error, 'STORAGE_CORRUPT')
+      if (isCorrupt && validPartOf(this.#inner, extent.file) !== undefined)
+        noteDamage(this.#init.path, { subject: nameOf(extent.file), reason: error.details.reason })
+      throw error
     }
   }
 
@@ -133,14 +168,29 @@ class FiledBlocks implements BlockFileStore {
   }
 
   #get(reader: ByteReader, key: Uint8Array): Uint8Array | undefined {
-    const value = reader.get(key)
+    const value = this.#stored(reader, key)
     return value && this.#resolved(asKey(key), value)
   }
 
+  #stored(reader: ByteReader, key: Uint8Array): Uint8Array | undefined {
+    try {
+      return reader.get(key)
+    } catch (error) {
+      throw this.#noted(error)
+    }
+  }
+
   async *#range(reader: ByteReader, range: ByteRange | undefined) {
-    for await (const [key, value] of reader.range(range)) {
-      if (isFileKey(key) || (range === WITHOUT_BLOCKS && isBlockKey(key))) continue
-      yield [key, this.#resolved(key, value)] as const
+    let isInFile = false
+    try {
+      for await (const [key, value] of reader.range(range)) {
+        if (isFileKey(key) || (range === WITHOUT_BLOCKS && isBlockKey(key))) continue
+        isInFile = true
+        yield [key, this.#resolved(key, value)] as const
+        isInFile = false
+      }
+    } catch (error) {
+      throw isInFile ? error : this.#noted(error)
     }
   }
 
@@ -149,7 +199,7 @@ class FiledBlocks implements BlockFileStore {
     if (record === undefined) return value
     let bytes: Uint8Array
     try {
-      bytes = this.#folder.read(record)
+      bytes = this.#read(record)
     } catch (error) {
       // A view can be older than the archiving of the block. It then gets the row that refers to the archive.
       const present = this.#inner.get(key)
@@ -167,7 +217,7 @@ class FiledBlocks implements BlockFileStore {
   }
 
   openBlock(key: Uint8Array): BlockBytes | undefined {
-    const value = this.#inner.get(key)
+    const value = this.#stored(this.#inner, key)
     const record = value && recordOf(key, value)
     if (record === undefined || record.layout.length === 0) return undefined
     const { file } = record
@@ -179,7 +229,7 @@ class FiledBlocks implements BlockFileStore {
       let content = this.#pieces.get(place)
       if (content === undefined) {
         content = openPiece(
-          this.#folder.read({ ...piece, file, offset }),
+          this.#read({ ...piece, file, offset }),
           layout,
           this.#init.cipher,
         )
@@ -200,8 +250,12 @@ class FiledBlocks implements BlockFileStore {
     const others = joined(next.done === true ? [] : [next.value], {
       [Symbol.iterator]: () => entries,
     })
-    if (first.every(isInline)) await this.#writer.replace(first, others)
-    else await this.#writer.write(first, others)
+    try {
+      if (first.every(isInline)) await this.#writer.replace(first, others)
+      else await this.#writer.write(first, others)
+    } catch (error) {
+      throw this.#noted(error)
+    }
   }
 
   /** Turns the write of a large block into a record, and copies that of a small one, because a batch reuses its buffers. */

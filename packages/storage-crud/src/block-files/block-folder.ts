@@ -28,7 +28,10 @@ export interface Extent {
   readonly check: number
 }
 
-const nameOf = (file: number): string => `${String(file).padStart(6, '0')}.blocks`
+export const nameOf = (file: number): string => `${String(file).padStart(6, '0')}.blocks`
+
+const unreadable = (file: number, error: unknown): string =>
+  `the file ${nameOf(file)} cannot be read (${messageOf(error)})`
 
 export class BlockFolder {
   readonly path: string
@@ -54,7 +57,7 @@ export class BlockFolder {
     } catch (error) {
       throw (
         systemFailureOf(this.path, error) ??
-        new CorruptStorageError(SystemTableName.hashToBlock, messageOf(error), error)
+        new CorruptStorageError(SystemTableName.hashToBlock, unreadable(file, error), error)
       )
     } finally {
       if (descriptor !== undefined) closeSync(descriptor)
@@ -115,7 +118,7 @@ export class BlockFolder {
         await setTimeout(CHECK_REST_MS, undefined, { ref: false, signal })
       }
     } catch (error) {
-      return signal.aborted ? undefined : (systemFailureOf(this.path, error) ?? messageOf(error))
+      return signal.aborted ? undefined : (systemFailureOf(this.path, error) ?? unreadable(file, error))
     }
     return found === check ? undefined : `the file ${nameOf(file)} is damaged`
   }

@@ -1,9 +1,10 @@
-import { resolve } from 'node:path'
+import { basename, resolve } from 'node:path'
 import { setTimeout } from 'node:timers/promises'
 import { type Logger, silentLogger } from '@bcos-ts/common'
 import { describeDenial } from '@bcos-ts/common/internal/files'
 import type { ByteRange, ByteStore, ByteView, ByteWrite } from '@bcos-ts/protocol/ports'
 import type { ClassicLevel } from 'classic-level'
+import { noteDamage } from '../damage/damage-notes.ts'
 import { reasonOf } from '../drivers/disk-refusal.ts'
 import {
   type DamagedDatabaseError,
@@ -180,6 +181,7 @@ class LevelFolder implements LevelByteStore {
       if (damage === undefined) continue
       this.#damage = damage
       logger.error(damage.message)
+      noteDamage(path, { subject: basename(file), reason: damage.details.reason })
       return
     }
   }

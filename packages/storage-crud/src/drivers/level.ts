@@ -4,6 +4,7 @@
  * @module
  */
 import { join } from 'node:path'
+import { setImmediate } from 'node:timers/promises'
 import {
   type BcosError,
   type ByteText,
@@ -24,9 +25,12 @@ import type {
   WriteBatch,
 } from '@bcos-ts/protocol/ports'
 import type { BlockFileStore } from '../block-files/block-file-store.ts'
+import { BLOCK_FILE } from '../block-files/block-folder.ts'
 import { ENCRYPTION_MARK, type StoreCipher } from '../bytes/encrypted-store.ts'
 import type { LevelByteStore, LevelByteStoreInit } from '../bytes/level-store.ts'
+import { clearRepaired, type Damage, noteDamage, readsToEnd, ROWS } from '../damage/damage-notes.ts'
 import { EncryptedDatabaseError, StorageWriteError, UnknownDataError } from '../errors.ts'
+import { damageOfOpenTable } from '../level-files/check-folder.ts'
 import { ByteTables } from './byte-tables.ts'
 import { createOwningStore, type EmbeddedLibrary } from './embedded-store.ts'
 import { HeadFile } from './head-file.ts'
@@ -117,6 +121,7 @@ class LevelTables extends ByteTables implements LevelStorage {
   readonly #onWriteFailure: (error: StorageWriteError) => void
   readonly #head: HeadFile
   readonly #reported = new Set<string>()
+  #watching = new AbortController()
 
   constructor(init: LevelStorageInit) {
     const level = createOwningStore(init.library ?? 'leveldb', init)
@@ -162,6 +167,19 @@ class LevelTables extends ByteTables implements LevelStorage {
       await this.close()
       throw new StorageWriteError(this.#path, messageOf(error), error)
     }
+    this.#watching = new AbortController()
+    const { signal } = this.#watching
+    void clearRepaired(this.#path, (damage) => this.#isRepaired(damage, signal), signal)
+  }
+
+  async #isRepaired({ subject }: Damage, signal: AbortSignal): Promise<boolean> {
+    // The storage reads only after its start has ended.
+    await setImmediate()
+    if (subject === ROWS) return readsToEnd(this.scan(), signal)
+    if (BLOCK_FILE.test(subject))
+      return (await this.#layers.isIntact?.(Number.parseInt(subject, 10), signal)) === true
+    const file = join(this.#path, subject)
+    return (await damageOfOpenTable(this.#path, file, this.#logger)) === undefined
   }
 
   /**
@@ -174,6 +192,7 @@ class LevelTables extends ByteTables implements LevelStorage {
   }
 
   protected override async close(): Promise<void> {
+    this.#watching.abort()
     this.#head.stop()
     await super.close()
   }
@@ -208,7 +227,9 @@ class LevelTables extends ByteTables implements LevelStorage {
   }
 
   /** Logs the damage once per table. Every reader gets the same error. */
-  #report(table: string, { code, message }: BcosError): void {
+  #report(table: string, { code, message, cause }: BcosError): void {
+    // The layers below note all damage except rows that have a right checksum, or none, and cannot be decoded.
+    if (cause instanceof RangeError) noteDamage(this.#path, { subject: ROWS, reason: cause.message })
     if (this.#reported.has(table)) return
     this.#reported.add(table)
     this.#logger.error(message, { code, path: this.#path })

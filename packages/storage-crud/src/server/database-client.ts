@@ -1,5 +1,7 @@
 import { type Clock, errorOf, type Logger, monotonicClock } from '@bcos-ts/common/internal'
 import { Thread } from '@bcos-ts/common/internal/threads'
+import { noteDamage, ROWS } from '../damage/damage-notes.ts'
+import { CorruptStorageError } from '../errors.ts'
 import { databaseNameOf } from './address.ts'
 import { storageErrorOf } from './errors.ts'
 import type { DatabaseOwner, DatabaseThread, ThreadData } from './messages.ts'
@@ -23,6 +25,8 @@ export interface DatabaseClientInit {
   readonly keepsAlive?: boolean
   /** See `StoragePlace.failsFast`. @default false */
   readonly failsFast?: boolean
+  /** The data folder of the group, in which damaged rows are noted. */
+  readonly folder?: string | undefined
   /** Measures the pause after a failure. */
   readonly clock?: Clock
 }
@@ -36,6 +40,7 @@ export class DatabaseClient {
   readonly #name: string
   readonly #clock: Clock
   readonly #failsFast: boolean
+  readonly #folder: string | undefined
   #pausedUntilMs = 0
 
   constructor({
@@ -45,8 +50,10 @@ export class DatabaseClient {
     onLost,
     keepsAlive = true,
     failsFast = false,
+    folder,
     clock = monotonicClock,
   }: DatabaseClientInit) {
+    this.#folder = folder
     this.#clock = clock
     this.#failsFast = failsFast
     this.#name = databaseNameOf(data.system, data.address)
@@ -69,7 +76,7 @@ export class DatabaseClient {
     try {
       await this.#thread.opened()
     } catch (error) {
-      throw storageErrorOf(error, this.#name)
+      throw this.#errorOf(error)
     }
   }
 
@@ -80,7 +87,7 @@ export class DatabaseClient {
     try {
       return await this.#thread.call(name, ...args)
     } catch (error) {
-      throw storageErrorOf(error, this.#name)
+      throw this.#errorOf(error)
     }
   }
 
@@ -96,7 +103,7 @@ export class DatabaseClient {
       const answer = this.#thread.begin(name, ...args).wait(WAIT_MS)
       if (answer !== undefined) return answer.result
     } catch (error) {
-      throw storageErrorOf(error, this.#name)
+      throw this.#errorOf(error)
     }
     Atomics.store(this.#isReadable, 0, 0)
     throw new DatabaseUnavailableError(this.#name, `no answer in ${WAIT_MS / 1000} s`)
@@ -118,8 +125,17 @@ export class DatabaseClient {
     } catch (error) {
       const nowMs = this.#clock.nowMs()
       if (this.#failsFast) this.#pausedUntilMs = nowMs + PAUSE_FACTOR * (nowMs - startMs)
-      throw storageErrorOf(error, this.#name)
+      throw this.#errorOf(error)
     }
+  }
+
+  #errorOf(error: unknown): Error {
+    const known = storageErrorOf(error, this.#name)
+    if (known instanceof CorruptStorageError && this.#folder !== undefined) {
+      const { table, reason } = known.details
+      noteDamage(this.#folder, { subject: ROWS, reason: `${table}: ${reason}` })
+    }
+    return known
   }
 
   /** Releases the database for the next process. */

@@ -2,7 +2,7 @@ import { mkdirSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { silentLogger } from '@bcos-ts/common'
 import { DEFAULT_RULES } from '@bcos-ts/protocol/internal'
-import type { StorageEngine, StorageReader } from '@bcos-ts/protocol/ports'
+import type { StorageEngine, StoragePlace, StorageReader } from '@bcos-ts/protocol/ports'
 import { HeadFile } from '../drivers/head-file.ts'
 import { StorageNotOpenError } from '../errors.ts'
 import { addressIn, databaseNameOf, type DatabaseState } from './address.ts'
@@ -33,7 +33,7 @@ export function serverEngine(kind: ServerKind, init: ServerEngineInit): StorageE
         onWriteFailure,
       })
     },
-    openReader: (place) => serverReader(kind, init, place?.failsFast === true),
+    openReader: (place) => serverReader(kind, init, place),
   }
 }
 
@@ -48,7 +48,9 @@ export function noteHeight(dataFolder: string, state: DatabaseState): DatabaseSt
   return state
 }
 
-function serverReader(kind: ServerKind, init: ServerEngineInit, failsFast: boolean): StorageReader {
+function serverReader(kind: ServerKind, init: ServerEngineInit, place?: StoragePlace): StorageReader {
+  const failsFast = place?.failsFast === true
+  const folder = place?.path ? dirname(place.path) : undefined
   const { threadFile = kind.threadFile, rules = DEFAULT_RULES } = init
   const data = {
     system: kind.system,
@@ -69,7 +71,7 @@ function serverReader(kind: ServerKind, init: ServerEngineInit, failsFast: boole
     // Loads the driver, so that a later snapshot opens before the next block.
     start: async () => {
       const terms = { logger: silentLogger, onLost: () => {}, keepsAlive: false, failsFast }
-      client = new DatabaseClient({ data, threadFile, ...terms })
+      client = new DatabaseClient({ data, threadFile, folder, ...terms })
       try {
         // A reader that fails fast does not connect yet. Most of them never read, and a connection pooler may have no connection for them.
         if (failsFast) await client.opened()

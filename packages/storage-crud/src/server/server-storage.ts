@@ -105,9 +105,11 @@ export function createServerStorage(
     retryMs: init.retryMs ?? RETRY_FOR_MS,
   }
   const onLost = init.onWriteFailure ?? (() => {})
-  const connect = (): DatabaseClient => new DatabaseClient({ data, threadFile, logger, onLost })
+  const dataFolder = init.headFile === undefined ? undefined : dirname(init.headFile)
+  const connect = (): DatabaseClient =>
+    new DatabaseClient({ data, threadFile, logger, onLost, folder: dataFolder })
   const head = init.headFile === undefined ? undefined : new HeadFile(init.headFile)
-  const folder = init.headFile === undefined ? tmpdir() : dirname(init.headFile)
+  const folder = dataFolder ?? tmpdir()
   return new ServerTables(connect, {
     onWriteFailure: onLost,
     head,

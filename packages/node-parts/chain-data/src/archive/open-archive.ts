@@ -18,6 +18,7 @@ export function openArchive(
     suite,
     rules = DEFAULT_RULES,
     neverBlocks = false,
+    dataFolder,
   }: {
     readonly groupId: number
     readonly cipher: BackupCipher | undefined
@@ -25,6 +26,8 @@ export function openArchive(
     readonly rules?: VersionRules | undefined
     /** Loads the blocks of a folder in the background too, as a node does. */
     readonly neverBlocks?: boolean | undefined
+    /** The data folder of the group, in which a missing or damaged file is noted. */
+    readonly dataFolder?: string | undefined
   },
   metrics?: Metrics,
 ): BlockArchive {
@@ -34,6 +37,7 @@ export function openArchive(
     cipher,
     faultOf: suite && blockCheckOf(suite, rules),
     folder: place,
+    dataFolder,
     ...(isLoaded && { bucket: openPlace(place, { metrics }) }),
   })
 }

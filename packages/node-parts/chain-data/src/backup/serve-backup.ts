@@ -36,6 +36,7 @@ export function serveBackup(
     suite: rules && suite,
     rules,
     neverBlocks: true,
+    dataFolder: dirname(path),
   })
   const snapshot = archivedSnapshot(reader.latest(), archive, since)
   const hashOf = (number: number): Uint8Array | undefined => {

@@ -13,14 +13,17 @@ export interface Machine {
   readonly folders: Readonly<Record<'node' | 'data' | 'log', string>>
   /** When the certificates of each purpose expire. */
   readonly expiriesMs: Readonly<Record<string, readonly number[]>>
+  /** The number of damaged files of each group. */
+  readonly damagedFiles?: ReadonlyMap<number, number>
   readonly token: KeyPair['token']
   readonly nowMs: number
 }
 
-/** Disks, certificates, the token and the agent. What does not exist has no series. */
+/** Disks, damage, certificates, the token and the agent. What does not exist has no series. */
 export async function samplesOfMachine({
   folders,
   expiriesMs,
+  damagedFiles = new Map(),
   token,
   nowMs,
 }: Machine): Promise<readonly Sample[]> {
@@ -39,7 +42,8 @@ export async function samplesOfMachine({
       { certificate },
     ])
   const read = found.flatMap((one) => (one.status === 'fulfilled' ? one.value : []))
-  return [...read, ...certificates, ...samplesOfToken(token)]
+  const damage = Array.from(damagedFiles, ([group, count]): Sample => ['bcos_damaged_files', count, { group }])
+  return [...read, ...damage, ...certificates, ...samplesOfToken(token)]
 }
 
 function samplesOfToken(token: Machine['token']): readonly Sample[] {

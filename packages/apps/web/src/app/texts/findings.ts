@@ -55,6 +55,13 @@ export const FINDINGS_ZH: Readonly<Record<string, string>> = {
   levelDbLarge: 'LevelDB 中的数据行已达 {size} GiB，每笔交易因此变慢',
   levelDbRemedy:
     '请停止节点，并运行 "bcos-ts move FOLDER -g {group} --to embedded --engine rocksdb"。',
+  fileDamaged: '{file} 已损坏：{reason}',
+  databaseDamagedRemedy:
+    '请停止节点，重命名目录 {folder}，保留旁边的投票记录，再启动节点：它会从其他节点下载区块。只有一个节点的群组请改为从备份恢复。',
+  serverDamaged: '数据库服务器上的数据行已损坏：{reason}',
+  serverDamagedRemedy:
+    '请停止节点，在 group.{group}.ini 中设置新的 storage.db_name，再启动节点：它会从其他节点下载区块。只有一个节点的群组请先把备份恢复到新数据库。',
+  archiveDamaged: '归档已损坏（{file}）：{reason}',
   groupArchive: '群组 {group}：归档',
   archivedUpTo: '共 {height} 个区块，已归档 {last} 个',
   archiveLost: '区块 {block} 已移出数据库，但 {place} 中没有包含它的完好文件',
