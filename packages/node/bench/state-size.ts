@@ -109,7 +109,10 @@ const BENCHES: Readonly<Record<string, () => Promise<void>>> = {
     const served = serveSnapshots({ type: 'snapshots', folder: pieces }, reader, { path })
     const head = { height: chain.store.height(), hash: toHex(chain.store.headHash()) }
     let digest = ''
-    const cpuUs = await cpuUsOf(async () => ({ digest } = await served.write(head)))
+    await served.hold(head.height)
+    const cpuUs = await cpuUsOf(
+      async () => ({ digest } = (await served.write({ block: head, known: [] })).point),
+    )
     await served.close?.()
     rmSync(pieces, { recursive: true })
     reportFigures({ cpuMs: cpuUs / 1000 })

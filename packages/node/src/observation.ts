@@ -32,7 +32,10 @@ export function observation(
   }
 }
 
-function machineOf({ folder, config, node, channel, rpc }: FilesInUse, service: NodeService): Machine {
+function machineOf(
+  { folder, config, node, channel, rpc }: FilesInUse,
+  service: NodeService,
+): Machine {
   const data = resolve(folder, config.group.dataPath)
   const groups = [...service.groups().map(({ id }) => id), ...(service.waitingGroups?.() ?? [])]
   return {

@@ -21,7 +21,7 @@ const GUIDE = {
     cause:
       'Files of the database are missing, truncated or have a wrong checksum. The node does not open such a database, because LevelDB could lose more data.',
     evidence:
-      'The node does not start; `nohup.out` and the log name the file. Older files of a large database are checked while the node runs, which then stops with this error. For a damaged file `NNNNNN.blocks` it only logs the error and continues.',
+      'The node does not start; `nohup.out` and the log name the file. Older files of a large database are checked while the node runs, which then stops with this error. For a damaged file `NNNNNN.blocks` it continues. `bcos-ts doctor` and the metric `bcos_damaged_files` show what a running node has found.',
     remedy:
       'Run the command in the message. It renames the database, and the node downloads the blocks from its peers. A group with one node needs a backup instead. Never empty the store of an orderer or put an older copy back: remove that member from its group, and add it with a new key.',
   },

@@ -33,6 +33,8 @@ import {
 } from '@bcos-ts/storage-crud/internal/level'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
 import { blockFileStore } from '../src/block-files/block-file-store.ts'
+import { damageIn } from '../src/damage/damage-notes.ts'
+import { placeBytes } from '../src/drivers/places.ts'
 import { StorageWriteError } from '../src/errors.ts'
 
 const { standard: suite } = await createNodeSuites()
@@ -300,6 +302,44 @@ describe('damage', () => {
     )
     await commitUpTo(storage, 6)
     expectBlocks(storage, [0, 2, 3, 4, 5])
+  })
+
+  it('that a reader finds is noted until the file is repaired, also over a restart', async () => {
+    const storage = await start({ isShared: true })
+    const reader = createLevelReader({ path })
+    await reader.start()
+    const view = reader.latest()
+    flip('000001.blocks', 1.5 * BLOCK_BYTES)
+    expect(() => view.select(BLOCKS, 'hash 1')).toThrow('000001.blocks')
+    await view.close()
+    await reader.stop()
+    await storage.stop()
+    await storage.start()
+    await storage.stop()
+    expect(damageIn(path)).toMatchObject([{ subject: '000001.blocks' }])
+    flip('000001.blocks', 1.5 * BLOCK_BYTES)
+    await storage.start()
+    await expect.poll(() => damageIn(path)).toEqual([])
+  })
+
+  it('to a value is noted until all rows can be read again', async () => {
+    const level = createLevelByteStore({ path })
+    const change = async (): Promise<void> => {
+      const key = placeBytes('t', 'height')
+      await level.start()
+      await level.write([
+        { key, value: level.get(key)!.map((byte, at) => byte ^ Number(at === 6)) },
+      ])
+      await level.stop()
+    }
+    await change()
+    const storage = await start()
+    expect(() => storage.select('t', 'height')).toThrow('checksum')
+    await storage.stop()
+    expect(damageIn(path)).toMatchObject([{ subject: 'rows' }])
+    await change()
+    await storage.start()
+    await expect.poll(() => damageIn(path)).toEqual([])
   })
 })
 

@@ -1,6 +1,16 @@
-import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import {
+  cpSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  writeFileSync,
+} from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
+import { silentLogger } from '@bcos-ts/common'
+import { ManualClock } from '@bcos-ts/common/internal/testing'
 import { createEntryCipher } from '@bcos-ts/crypto/entry-cipher'
 import { createNodeSuites } from '@bcos-ts/crypto/node'
 import { grow, stateOf } from '@bcos-ts/fixtures/storage-crud/changing-rows'
@@ -168,13 +178,75 @@ describe('the history of state', () => {
   })
 
   it('lets blocks pass while it cannot be written', async () => {
-    const storage = await open(createMemoryStorage())
-    writeFileSync(path, 'a file in the place of the folder')
+    const storage = await open(createMemoryStorage(), { path: join(path, 'inner') })
+    writeFileSync(path, 'a file in the place of the folder above')
     await grow(storage, 5)
     expect(storage.oldestBlock()).toBe(4)
     rmSync(path)
     await grow(storage, 2)
     expect(storage.oldestBlock()).toBe(4)
+    await storage.stop()
+  })
+})
+
+describe('a damaged history', () => {
+  const DAMAGES: Readonly<Record<string, (file: string) => void>> = {
+    empty: (file) => writeFileSync(file, ''),
+    cut: (file) => writeFileSync(file, readFileSync(file).subarray(0, 1000)),
+    changed: (file) =>
+      writeFileSync(
+        file,
+        readFileSync(file, 'latin1').replace('secret 139', 'secret 138'),
+        'latin1',
+      ),
+    missing: (file) => rmSync(file),
+    'a folder': (file) => {
+      rmSync(file)
+      mkdirSync(file)
+    },
+  }
+
+  async function watched(inner: TableStorage) {
+    const [timers, files] = [new ManualClock(), new Set<unknown>()]
+    const warn = (_: string, { file }: { file?: string }) => files.add(file)
+    const logger = Object.assign(Object.create(silentLogger), { warn })
+    return { storage: await open(inner, { timers, logger }), timers, files }
+  }
+
+  it('names a file in its middle, and begins after it', async () => {
+    const inner = await durableStorage()
+    const first = await open(inner)
+    const states = await grow(first, 260)
+    await first.stop()
+    cpSync(path, `${path}.good`, { recursive: true })
+    const file = join(path, '1.undo')
+    for (const [kind, damage] of Object.entries(DAMAGES)) {
+      for (const isRunning of [false, true]) {
+        rmSync(path, { recursive: true })
+        cpSync(`${path}.good`, path, { recursive: true })
+        if (!isRunning) damage(file)
+        const { storage, timers, files } = await watched(inner)
+        if (isRunning) damage(file)
+        const read = () => new HistoryReader({ path }).at(139, storage).select('u_t', 'hot')
+        expect(read, kind).toThrow(expect.objectContaining({ code: 'STORAGE_HISTORY_GAP' }))
+        timers.advance(5000)
+        await expect.poll(() => storage.oldestBlock(), { interval: 1, message: kind }).toBe(255)
+        expect([...files], kind).toEqual([file])
+        expect(stateOf(storage.history.at(255, storage))).toEqual(states[255])
+        await storage.stop()
+      }
+    }
+  })
+
+  it('begins anew when a file takes the place of its folder', async () => {
+    const { storage, timers, files } = await watched(createMemoryStorage())
+    await grow(storage, 5)
+    rmSync(path, { recursive: true })
+    writeFileSync(path, 'a file')
+    timers.advance(5000)
+    const [state] = await grow(storage, 3)
+    expect([storage.oldestBlock(), ...files]).toEqual([4, join(path, '0.undo')])
+    expect(stateOf(storage.history.at(5, storage))).toEqual(state)
     await storage.stop()
   })
 })

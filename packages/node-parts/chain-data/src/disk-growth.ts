@@ -3,9 +3,15 @@
  * count too, because they take the same room.
  * @module
  */
-import { readFileSync, statfsSync } from 'node:fs'
+import { readFileSync, rmSync, statfsSync } from 'node:fs'
 import { join } from 'node:path'
-import { type Clock, type Logger, messageOf, type Startable } from '@bcos-ts/common/internal'
+import {
+  type Clock,
+  type Logger,
+  messageOf,
+  recordOf,
+  type Startable,
+} from '@bcos-ts/common/internal'
 import { diskSpaceOf, replaceFile } from '@bcos-ts/common/internal/files'
 import type { BlockStore } from '@bcos-ts/protocol/ports'
 
@@ -32,6 +38,15 @@ function samplesOf(dataFolder: string, nowMs: number): readonly Sample[] {
   ]).filter(([timeMs]) => timeMs <= nowMs && nowMs - timeMs <= WINDOW_MS)
 }
 
+/** Whether the file has anything but samples. */
+function isDamaged(dataFolder: string): boolean {
+  try {
+    return !/^(?:\d+ \d+\n)+$/.test(readFileSync(fileOf(dataFolder), 'utf8'))
+  } catch (error) {
+    return recordOf(error)['code'] === 'EISDIR'
+  }
+}
+
 const useOf = (dataFolder: string) => diskSpaceOf(statfsSync(dataFolder))
 
 /** Notes the used bytes after a block, every six hours. A failure is only logged. */
@@ -54,6 +69,12 @@ export function recordDiskUse(
     if (nowMs - lastMs < SAMPLE_MS) return
     lastMs = nowMs
     try {
+      if (isDamaged(dataFolder)) {
+        logger.warn('The notes on the use of the disk are damaged, and are written again', {
+          file: fileOf(dataFolder),
+        })
+        rmSync(fileOf(dataFolder), { recursive: true })
+      }
       const lines = [...samples, [nowMs, useOf(dataFolder).used]].map((one) => `${one.join(' ')}\n`)
       replaceFile(fileOf(dataFolder), lines.join(''))
     } catch (error) {

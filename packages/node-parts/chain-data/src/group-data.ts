@@ -4,7 +4,15 @@
  */
 import { existsSync, mkdirSync, readFileSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
-import { messageOf, type Startable, startAll, stopAll, textOfFile } from '@bcos-ts/common/internal'
+import {
+  isBcosError,
+  type Logger,
+  messageOf,
+  type Startable,
+  startAll,
+  stopAll,
+  textOfFile,
+} from '@bcos-ts/common/internal'
 import { describeDenial, isDenied, replaceFile } from '@bcos-ts/common/internal/files'
 import { type ContractVersion, contractVersionsIn } from '@bcos-ts/protocol/internal/parts'
 import type { EngineStorage, StorageEngine, StoreCipher } from '@bcos-ts/protocol/ports'
@@ -58,11 +66,28 @@ export function removeHistory(dataFolder: string): void {
 const lockOf = (dataFolder: string): string => join(dataFolder, 'lock')
 
 /** Keeps other processes out while it is started. Throws `STORAGE_OPEN_FAILED`. */
-export function lockData({ dataFolder, storage = levelEngine }: GroupData): Startable {
+export function lockData(
+  { dataFolder, storage = levelEngine }: GroupData,
+  logger?: Logger,
+): Startable {
   // A server has its lease.
   if (isEmbedded(storage.name) || storage.remote !== undefined)
     return { start: () => {}, stop: () => {} }
-  return createLevelByteStore({ path: lockOf(dataFolder) })
+  const path = lockOf(dataFolder)
+  const lock = createLevelByteStore({ path })
+  const start = async (): Promise<void> => {
+    try {
+      await lock.start()
+    } catch (error) {
+      const isDamaged =
+        isBcosError(error, 'STORAGE_DAMAGED') || isBcosError(error, 'STORAGE_UNKNOWN_DATA')
+      if (!isDamaged || (await isInUse(path))) throw error
+      logger?.warn('The lock of the data is damaged, and is made again', { folder: path })
+      rmSync(path, { recursive: true })
+      await lock.start()
+    }
+  }
+  return { start, stop: () => lock.stop() }
 }
 
 /** Throws `STORAGE_OPEN_FAILED` when a process uses the data. */
@@ -100,7 +125,10 @@ export function recordedParts(dataFolder: string): RecordedParts {
     return { storage, execution: execution.map(String), contracts, contractsOfGroup, height }
   } catch (error) {
     if (isDenied(error)) throw new StorageOpenError(dataFolder, describeDenial(file), error)
-    throw new OtherPartsError(dataFolder, `have a damaged parts.json (${messageOf(error)})`)
+    throw new OtherPartsError(
+      dataFolder,
+      `have a damaged parts.json (${messageOf(error)}); remove that file if this node has the same parts as at its last start`,
+    )
   }
 }
 

@@ -41,14 +41,18 @@ const UNUSABLE = new Set([
   'STORAGE_WRONG_KEY',
 ])
 
+/** How LevelDB and the system report files that are changed, missing or of another kind. */
+const OF_DAMAGED_FILES =
+  /Corruption|no such file|is a directory|not a directory|already exists|File exists|\.(?:ldb|sst): Invalid arg/i
+
 /** The chain of an index, and where it is kept. */
 export interface IndexerInit {
   readonly source: BlockSource
   readonly place: IndexPlace
   readonly suite: CryptoSuite
   /**
-   * Whether an index with blocks that the source lacks is built again. Otherwise it waits, and reports
-   * `INDEX_OTHER_CHAIN`.
+   * Whether an index with blocks that the source lacks is built again, and so is a place with foreign files. Otherwise it
+   * waits, and reports `INDEX_OTHER_CHAIN` or the error of the place.
    * @default false
    */
   readonly replacesOtherChain?: boolean
@@ -83,7 +87,8 @@ export class Follower {
   #store: ByteStore | undefined
   #running: Promise<void> | undefined
   #isStopping = false
-  #isDamaged = false
+  /** The error that has shown the data to be damaged, until they are removed. */
+  #damage: unknown
   #isWoken = false
   #wake: (() => void) | undefined
   #flushed = { block: 0, atMs: 0 }
@@ -98,6 +103,10 @@ export class Follower {
 
   get isRunning(): boolean {
     return this.#running !== undefined
+  }
+
+  get #isDamaged(): boolean {
+    return this.#damage !== undefined
   }
 
   start(): void {
@@ -122,7 +131,7 @@ export class Follower {
   /** A query has met this error. */
   notice(error: unknown): void {
     if (!isUnusable(error)) return
-    this.#isDamaged = true
+    this.#damage = error
     this.#report(new IndexUnavailableError('it is damaged, and is built again'))
     this.wake()
   }
@@ -185,14 +194,19 @@ export class Follower {
     } catch (error) {
       const isOther = isBcosError(error, 'INDEX_OTHER_CHAIN')
       if (isOther || this.data === undefined) await this.#close()
-      if (!isUnusable(error) && !(isOther && replacesOtherChain)) throw error
-      this.#logger.warn('The index is built again', {
-        reason: isBcosError(error) ? error.code : '',
-      })
+      const isForeign =
+        isOther || isBcosError(error, 'STORAGE_UNKNOWN_DATA') || hasDamagedFiles(error)
+      if (!isCorrupt(error) && !(isForeign && replacesOtherChain)) throw error
+      this.#damage = error
     }
+    if (this.#isDamaged)
+      this.#logger.warn('The index is built again', {
+        folder: place.path,
+        reason: reasonOf(this.#damage),
+      })
     await this.#close()
     await place.remove()
-    this.#isDamaged = false
+    this.#damage = undefined
     await this.#openAsItIs()
   }
 
@@ -200,7 +214,7 @@ export class Follower {
   async #openAsItIs(): Promise<boolean> {
     const { place, source, suite } = this.#init
     if (this.#store === undefined) {
-      const store = place.open()
+      const store = place.open(this.#logger)
       await store.start()
       this.#store = store
     }
@@ -247,7 +261,7 @@ export class Follower {
     try {
       await change()
     } catch (error) {
-      this.#isDamaged ||= isUnusable(error)
+      if (isUnusable(error)) this.#damage = error
       await this.#close()
       throw error
     }
@@ -305,4 +319,19 @@ export class Follower {
   }
 }
 
-const isUnusable = (error: unknown): boolean => isBcosError(error) && UNUSABLE.has(error.code)
+const isCorrupt = (error: unknown): boolean => isBcosError(error) && UNUSABLE.has(error.code)
+
+const isUnusable = (error: unknown): boolean => isCorrupt(error) || hasDamagedFiles(error)
+
+/** Whether an error, which may be a plain one of LevelDB, is about damaged files. Errors of an archive are not about the index. */
+function hasDamagedFiles(error: unknown): boolean {
+  if (isBcosError(error) && !/^STORAGE_(?:OPEN|WRITE)_FAILED$/.test(error.code)) return false
+  return OF_DAMAGED_FILES.test(reasonOf(error))
+}
+
+/** What an error says about the files, without the remedy for a database of blocks. */
+function reasonOf(error: unknown): string {
+  if (isBcosError(error))
+    return String(error.details['reason'] ?? error.details['found'] ?? error.code)
+  return messageOf(error instanceof Error ? (error.cause ?? error) : error)
+}

@@ -1,4 +1,5 @@
 import { rm } from 'node:fs/promises'
+import type { Logger } from '@bcos-ts/common'
 import type { ByteStore, StoreCipher } from '@bcos-ts/protocol/ports'
 import {
   checkedStore,
@@ -10,8 +11,10 @@ const CACHE_BYTES = 4_194_304
 
 /** Where an index is kept. */
 export interface IndexPlace {
-  /** A store that is not started yet. */
-  open(): ByteStore
+  /** Its folder, for messages. */
+  readonly path?: string
+  /** A store that is not started yet. The logger gets what its start repairs. */
+  open(logger?: Logger): ByteStore
   /** Removes the data of the stopped store. */
   remove(): Promise<void>
 }
@@ -19,8 +22,9 @@ export interface IndexPlace {
 /** A LevelDB in a folder of its own. With a cipher, keys and values are encrypted. */
 export function indexFolder(path: string, cipher?: StoreCipher): IndexPlace {
   return {
-    open: () => {
-      const level = createLevelByteStore({ path, cacheBytes: CACHE_BYTES })
+    path,
+    open: (logger) => {
+      const level = createLevelByteStore({ path, cacheBytes: CACHE_BYTES, logger })
       return cipher === undefined ? checkedStore(level) : encryptedStore(level, cipher, path)
     },
     remove: () => rm(path, { recursive: true, force: true }),

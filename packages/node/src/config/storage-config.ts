@@ -1,7 +1,6 @@
 import { dirname, resolve } from 'node:path'
 import { configuredPath } from '@bcos-ts/chain-data/internal'
 import type { IniEntry, IniFile } from '@bcos-ts/protocol/internal/ini'
-import { HISTORY_BLOCKS_DEFAULT } from '@bcos-ts/storage-crud/internal/maintenance'
 import type { DatabaseAddress } from '@bcos-ts/storage-crud/server'
 
 /** A database server that contains the data of one group of one node. */
@@ -22,7 +21,7 @@ export interface StorageConfig {
   readonly hasBinaryLog?: boolean
   /** Whether an encrypted node may write the binary log, which is never encrypted. @default false */
   readonly allowsPlainLog?: boolean
-  /** Blocks before the latest whose state is kept; `Infinity` for all. @default 1024 */
+  /** Blocks before the latest whose state is kept; `Infinity` for all. @default those of the last day, within `keptBlocks` */
   readonly historyBlocks?: number | undefined
   /** The engine of the database inside the node. @default that of the present database, else `leveldb` */
   readonly engine?: 'leveldb' | 'rocksdb'
@@ -76,7 +75,7 @@ function readRetention(
     )
   return {
     keptBlocks,
-    historyBlocks: Math.min(historyBlocks ?? HISTORY_BLOCKS_DEFAULT, keptBlocks),
+    historyBlocks: historyBlocks && Math.min(historyBlocks, keptBlocks),
   }
 }
 

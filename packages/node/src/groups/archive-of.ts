@@ -22,7 +22,11 @@ export function archiveOf(
   cipher?: BackupCipher,
   metrics?: Metrics,
 ): BlockArchive {
-  return openArchive(archivePlaceOf(rest), { groupId, cipher, suite, rules, neverBlocks, dataFolder }, metrics)
+  return openArchive(
+    archivePlaceOf(rest),
+    { groupId, cipher, suite, rules, neverBlocks, dataFolder },
+    metrics,
+  )
 }
 
 /** A folder, or the address of a bucket. */

@@ -18,8 +18,12 @@ export function startUpkeep(
 ): Startable {
   const { dataFolder, settingsFile } = settings
   const { self, clock, timers, logger, suite, encryption } = components
-  const openArchive = () => archiveOf({ ...settings, neverBlocks: true, suite }, encryption?.entries)
-  const all = [recordDiskUse(dataFolder, { chain, clock, logger }), watchRepairs(dataFolder, { database, openArchive })]
+  const openArchive = () =>
+    archiveOf({ ...settings, neverBlocks: true, suite }, encryption?.entries)
+  const all = [
+    recordDiskUse(dataFolder, { chain, clock, logger }),
+    watchRepairs(dataFolder, { database, openArchive }),
+  ]
   const { keptBlocks } = settings.config.storage
   const place = archivePlaceOf(settings)
   const isOffered = whyNot('archiving while running', parts) === undefined

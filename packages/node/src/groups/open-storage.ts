@@ -64,7 +64,7 @@ export function openStorage(
   components: GroupComponents,
 ): OpenStorage {
   const { dataFolder, config } = settings
-  const { self, encryption, logger, onFailure: onWriteFailure } = components
+  const { self, encryption, timers, logger, onFailure: onWriteFailure } = components
   const { storage: engine, storageKind } = parts
   const cipher = encryption?.entries
   const place = { path: databaseOf(dataFolder), cipher, logger, onWriteFailure, isShared: true }
@@ -82,7 +82,7 @@ export function openStorage(
   }
   const shared = {
     database: inner,
-    lock: storageKind === 'folder' ? [lockData({ dataFolder, storage: engine })] : [],
+    lock: storageKind === 'folder' ? [lockData({ dataFolder, storage: engine }, logger)] : [],
     votes:
       parts.voteStore?.(settings) ??
       groupVotes({ ...settings, self, encryption }, storageKind === 'function' ? undefined : inner),
@@ -92,8 +92,8 @@ export function openStorage(
       inner.knownBlock === undefined ? inner.committedBlock() : inner.knownBlock(),
   }
   const log = { ...place, dataFolder, rules: settings.genesis.rules }
-  const { hasBinaryLog, historyBlocks: blocks } = config.storage
-  const history = { path: historyOf(dataFolder), blocks, cipher, logger }
+  const { hasBinaryLog, historyBlocks: blocks, keptBlocks: blocksMax } = config.storage
+  const history = { path: historyOf(dataFolder), blocks, blocksMax, cipher, logger, timers }
   const logged = (storage: TableStorage): StorageWithHistory =>
     withHistory(hasBinaryLog === true ? withBinaryLog(storage, log) : storage, history)
   if (storageKind === 'function') return { ...shared, storage: logged(inner) }

@@ -3,7 +3,7 @@ import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { FolderDraft, PieceFiles, writeSnapshot } from '@bcos-ts/chain-data/internal'
-import { Emitter, type Logger, systemRandom, toHex } from '@bcos-ts/common/internal'
+import { Emitter, type Logger, silentLogger, systemRandom, toHex } from '@bcos-ts/common/internal'
 import { openTestChain, type TestNode, testNodes } from '@bcos-ts/fixtures/ledger/chain-kit'
 import { SimHub } from '@bcos-ts/fixtures/ledger/sim-network'
 import { SimGroup, type SimNode } from '@bcos-ts/fixtures/ledger/sim-node'
@@ -71,6 +71,8 @@ export class SnapshotGroup {
   readonly folder: string = mkdtempSync(join(tmpdir(), 'bcos-ts-join-'))
   readonly hub = new SimHub(createWorld(), 0)
   readonly group: SimGroup
+  /** The folders of parts that the new node has reported as damaged. */
+  readonly damaged: unknown[] = []
   readonly #storage: TableStorage
   readonly #files = new PieceFiles(join(this.folder, 'snapshots'))
   readonly #opened: TableStorage[] = []
@@ -138,6 +140,9 @@ export class SnapshotGroup {
           blocksMin,
           draft: new FolderDraft({
             database: this.database,
+            logger: Object.assign(Object.create(silentLogger), {
+              warn: (_: string, { folder }: { folder?: string }) => this.damaged.push(folder),
+            }),
             genesisHash: toHex(store.genesisHash()),
             genesis: () => store.encodedBlock(0) ?? new Uint8Array(),
             reopen: async (replace) => {

@@ -1,4 +1,5 @@
 // @module-tag system
+import { mkdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { entryCipherOf, openPiece, PieceFiles } from '@bcos-ts/chain-data/internal'
 import { toHex } from '@bcos-ts/common'
@@ -167,6 +168,19 @@ describe('a new node', () => {
     group.hub.tamper = (message) => message
     const { chain } = await expectSameData()
     expect(chain.store.firstBlock()).toBe(1)
+  })
+
+  it('downloads damaged parts again, and names their folder', async () => {
+    group = new SnapshotGroup(storage)
+    await group.writeSnapshot()
+    for (let index = 0; index < PEERS; index++) await group.startMember(index)
+    const folder = `${group.database}.parts`
+    mkdirSync(folder)
+    writeFileSync(join(folder, 'CURRENT'), '')
+    const { joined } = await group.startNew(100)
+    await joined
+    await expectSameData()
+    expect(group.damaged).toEqual([folder])
   })
 
   it('keeps the downloaded parts when it is stopped', async () => {

@@ -3,6 +3,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { whenLoaded } from '@bcos-ts/common/internal'
 import { describe, expect, it } from 'vitest'
+import { damageIn } from '../damage/damage-notes.ts'
 import { archiveFileName } from './archive-names.ts'
 import { BlockArchive } from './block-archive.ts'
 import type { ArchiveBucket } from './bucket-archive.ts'
@@ -72,6 +73,18 @@ describe('old blocks in an object storage', () => {
     const { reads } = bucket
     expect(archive.block(251)).toEqual(blockOf(251))
     expect(bucket.reads).toBe(reads)
+  })
+
+  it('are noted as damage when a file is missing, and not when the storage is away', async () => {
+    const { folder } = written()
+    const bucket = bucketOf(folder)
+    const archive = new BlockArchive({ folder: undefined, groupId: 1, bucket, dataFolder: folder })
+    bucket.isAway = true
+    await expect(whenLoaded(() => archive.block(1))).rejects.toThrow('no answer')
+    expect(damageIn(folder)).toEqual([])
+    bucket.isAway = false
+    await expect(whenLoaded(() => archive.block(501))).rejects.toThrow('is missing')
+    expect(damageIn(folder)).toMatchObject([{ subject: 'archive', block: 501 }])
   })
 
   it('give the reason when they cannot be loaded, and are tried again', async () => {

@@ -102,7 +102,10 @@ export class BlockArchive {
       range = this.#files.find(isIn)
     }
     if (range === undefined) {
-      throw new DamagedArchiveError(folder, `the file of group ${groupId} with block ${number} is missing`)
+      throw new DamagedArchiveError(
+        folder,
+        `the file of group ${groupId} with block ${number} is missing`,
+      )
     }
     let file = this.#open.get(range.path)
     if (file === undefined) {

@@ -4,7 +4,13 @@
  * @module
  */
 import { brotliDecompressSync } from 'node:zlib'
-import { equalBytes, isBcosError, type Logger, LruMap, silentLogger } from '@bcos-ts/common/internal'
+import {
+  equalBytes,
+  isBcosError,
+  type Logger,
+  LruMap,
+  silentLogger,
+} from '@bcos-ts/common/internal'
 import type { BlockBytes } from '@bcos-ts/protocol/internal/codecs'
 import type { ByteRange, ByteReader, ByteStore, ByteView, ByteWrite } from '@bcos-ts/protocol/ports'
 import type { StoreCipher } from '../bytes/encrypted-store.ts'
@@ -52,7 +58,8 @@ const FILE_BYTES_DEFAULT = 67_108_864
 /** Number of decompressed pieces that are kept, because a client often reads the receipts of a block one after the other. */
 const PIECES_KEPT = 32
 /** How LevelDB and RocksDB report a table that is changed, cut or missing. */
-const OF_DAMAGED_TABLE = /Corruption|\.(?:ldb|sst): (?:No such file|Is a dir|Invalid arg|Input\/output)/
+const OF_DAMAGED_TABLE =
+  /Corruption|\.(?:ldb|sst): (?:No such file|Is a dir|Invalid arg|Input\/output)/
 
 /**
  * A layer between the tables and a store with checksums or encryption. It moves the large blocks at the start of a batch to files. Blocks
@@ -110,7 +117,8 @@ class FiledBlocks implements BlockFileStore {
       const { message, code } =
         typeof damage === 'string' ? new DamagedDatabaseError(path, damage) : damage
       logger.error(message, { code })
-      if (typeof damage === 'string') noteDamage(path, { subject: nameOf(valid.file), reason: damage })
+      if (typeof damage === 'string')
+        noteDamage(path, { subject: nameOf(valid.file), reason: damage })
     }
   }
 
@@ -228,11 +236,7 @@ class FiledBlocks implements BlockFileStore {
       const place = `${file} ${offset}`
       let content = this.#pieces.get(place)
       if (content === undefined) {
-        content = openPiece(
-          this.#read({ ...piece, file, offset }),
-          layout,
-          this.#init.cipher,
-        )
+        content = openPiece(this.#read({ ...piece, file, offset }), layout, this.#init.cipher)
         this.#pieces.set(place, content)
       }
       return content

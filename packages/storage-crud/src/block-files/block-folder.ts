@@ -118,7 +118,9 @@ export class BlockFolder {
         await setTimeout(CHECK_REST_MS, undefined, { ref: false, signal })
       }
     } catch (error) {
-      return signal.aborted ? undefined : (systemFailureOf(this.path, error) ?? unreadable(file, error))
+      return signal.aborted
+        ? undefined
+        : (systemFailureOf(this.path, error) ?? unreadable(file, error))
     }
     return found === check ? undefined : `the file ${nameOf(file)} is damaged`
   }

@@ -150,6 +150,7 @@ class LevelFolder implements LevelByteStore {
     }
     this.#level = level
     this.#failure = undefined
+    this.#damage = undefined
     void this.#checkTables(level, unread)
   }
 

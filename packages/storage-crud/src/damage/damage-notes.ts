@@ -6,7 +6,7 @@
 import { mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { setImmediate, setTimeout } from 'node:timers/promises'
-import { monotonicClock, recordOf } from '@bcos-ts/common/internal'
+import { type Clock, monotonicClock, recordOf } from '@bcos-ts/common/internal'
 
 export const DAMAGE_FOLDER = '.damage'
 /** The subject of damaged rows, whose file is not known. */
@@ -62,16 +62,17 @@ export async function clearRepaired(
   folder: string,
   isRepaired: (damage: Damage) => Promise<boolean>,
   signal: AbortSignal,
+  clock: Clock = monotonicClock,
 ): Promise<void> {
   while (!signal.aborted) {
-    const startMs = monotonicClock.nowMs()
+    const startMs = clock.nowMs()
     for (const damage of damageIn(folder)) {
       const isWhole = await isRepaired(damage).catch(() => false)
       if (signal.aborted) return
       const note = join(folder, DAMAGE_FOLDER, damage.subject)
       if (isWhole) attempt(() => rmSync(note, { recursive: true }))
     }
-    const restMs = Math.max(REST_MS, REST_FACTOR * (monotonicClock.nowMs() - startMs))
+    const restMs = Math.max(REST_MS, REST_FACTOR * (clock.nowMs() - startMs))
     await setTimeout(restMs, undefined, { ref: false, signal }).catch(() => {})
   }
 }

@@ -1,4 +1,13 @@
-import { closeSync, existsSync, fsyncSync, openSync, readFileSync, writeSync } from 'node:fs'
+import {
+  closeSync,
+  existsSync,
+  fsyncSync,
+  openSync,
+  readFileSync,
+  rmSync,
+  statSync,
+  writeSync,
+} from 'node:fs'
 import { crc32 } from 'node:zlib'
 import { NewerDataError } from '@bcos-ts/protocol/internal'
 
@@ -34,6 +43,7 @@ export class HeadFile {
   /** Reads the file, and returns `false` when it is damaged. Throws `PROTOCOL_NEWER_DATA` for a newer format. */
   read(): boolean {
     if (!existsSync(this.#path)) return true
+    if (statSync(this.#path).isDirectory()) return false
     const line = readFileSync(this.#path, 'latin1')
     const [, content = '', format, blocks, check] =
       /^(format (\d+) blocks (\d+)) check ([0-9a-f]{8})\n$/.exec(line) ?? []
@@ -48,7 +58,8 @@ export class HeadFile {
 
   /** Opens or creates the file, and writes it durably. Called after the database has been opened. */
   start(block: number): void {
-    const isNew = !existsSync(this.#path)
+    const isNew = statSync(this.#path, { throwIfNoEntry: false })?.isDirectory() ?? true
+    if (isNew) rmSync(this.#path, { recursive: true, force: true })
     this.#file = openSync(this.#path, isNew ? 'w+' : 'r+')
     this.#block = Math.max(this.#block, block)
     this.#write()

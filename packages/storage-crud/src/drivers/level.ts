@@ -229,7 +229,8 @@ class LevelTables extends ByteTables implements LevelStorage {
   /** Logs the damage once per table. Every reader gets the same error. */
   #report(table: string, { code, message, cause }: BcosError): void {
     // The layers below note all damage except rows that have a right checksum, or none, and cannot be decoded.
-    if (cause instanceof RangeError) noteDamage(this.#path, { subject: ROWS, reason: cause.message })
+    if (cause instanceof RangeError)
+      noteDamage(this.#path, { subject: ROWS, reason: cause.message })
     if (this.#reported.has(table)) return
     this.#reported.add(table)
     this.#logger.error(message, { code, path: this.#path })

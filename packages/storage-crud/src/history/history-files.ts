@@ -9,10 +9,9 @@ import { EMPTY_BYTES, isBcosError, LruMap } from '@bcos-ts/common/internal'
 import type { StoreCipher } from '@bcos-ts/protocol/ports'
 import { uint32At } from '../bytes/byte-cursor.ts'
 import { crc32 } from '../bytes/crc.ts'
+import { systemFailureOf } from '../level-files/system-failure.ts'
 import { UndoRecord } from './undo-record.ts'
 
-/** How many blocks before the latest have a known state, unless a setting says otherwise. */
-export const HISTORY_BLOCKS_DEFAULT = 1024
 export const FILE_BLOCKS = 128
 export const HEAD_BYTES = 12
 /** Number of files for which the positions of their records stay in memory. */
@@ -33,7 +32,9 @@ interface Span {
 
 export const fileOf = (block: number): number => Math.floor(block / FILE_BLOCKS)
 
-export const pathOf = ({ path }: HistoryPlace, file: number): string => join(path, `${file}.undo`)
+export const nameOf = (file: number): string => `${file}.undo`
+
+export const pathOf = ({ path }: HistoryPlace, file: number): string => join(path, nameOf(file))
 
 /** Completes a record that starts with room for the head. */
 export function framed(bytes: Uint8Array, block: number, { cipher }: HistoryPlace): Uint8Array {
@@ -105,18 +106,16 @@ export class HistoryFiles {
     }
   }
 
+  /** A file that is missing or cannot be read has no records. Throws for a fault of the system, such as too many open files. */
   #withFile(file: number, read: (descriptor: number) => void): void {
-    let descriptor: number
+    let descriptor: number | undefined
     try {
       descriptor = openSync(pathOf(this.#place, file), 'r')
-    } catch (error) {
-      if (error instanceof Error && 'code' in error && error.code === 'ENOENT') return
-      throw error
-    }
-    try {
       read(descriptor)
+    } catch (error) {
+      if (systemFailureOf(this.#place.path, error) !== undefined) throw error
     } finally {
-      closeSync(descriptor)
+      if (descriptor !== undefined) closeSync(descriptor)
     }
   }
 }

@@ -1,8 +1,9 @@
 import { type ByteText, LruMap } from '@bcos-ts/common/internal'
 import { isUserTable, SystemTableName } from '@bcos-ts/protocol/internal'
 import type { ChangedRow, StoredRow, TableStorage } from '@bcos-ts/protocol/ports'
+import { noteDamage } from '../damage/damage-notes.ts'
 import { HistoryGapError } from '../errors.ts'
-import { HistoryFiles, type HistoryPlace } from './history-files.ts'
+import { fileOf, HistoryFiles, type HistoryPlace, nameOf } from './history-files.ts'
 import { changedRows } from './row-changes.ts'
 import { isState, undone, type UndoRecord } from './undo-record.ts'
 
@@ -13,10 +14,12 @@ type Rows = Pick<TableStorage, 'select'>
 
 /** Reads the state after earlier blocks, on any thread. It keeps no file open. */
 export class HistoryReader {
+  readonly #path: string
   readonly #files: HistoryFiles
   readonly #records = new LruMap<number, UndoRecord>(BYTES_MAX, ({ weight }) => weight)
 
   constructor(place: HistoryPlace) {
+    this.#path = place.path
     this.#files = new HistoryFiles(place)
   }
 
@@ -78,6 +81,8 @@ export class HistoryReader {
     const record = this.#files.read(number)
     const hash = latest.select(SystemTableName.numberToHash, String(number))[0]?.fields.get('value')
     if (record === undefined || !record.mark.startsWith(`${hash} `)) {
+      // The writer may be on another thread. It finds the note, and knows whether the record should exist.
+      noteDamage(this.#path, { subject: nameOf(fileOf(number)), reason: 'a gap', block: number })
       throw new HistoryGapError(number)
     }
     return record

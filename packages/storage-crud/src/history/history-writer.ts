@@ -1,19 +1,31 @@
 import {
   closeSync,
+  existsSync,
   fdatasync,
   mkdirSync,
   openSync,
   readdirSync,
   rmSync,
+  statSync,
   truncateSync,
   writeSync,
 } from 'node:fs'
+import { join } from 'node:path'
 import { promisify } from 'node:util'
-import { isBcosError, type Logger, LruMap, messageOf, silentLogger } from '@bcos-ts/common/internal'
+import {
+  every,
+  isBcosError,
+  type Logger,
+  LruMap,
+  messageOf,
+  silentLogger,
+  type Timers,
+} from '@bcos-ts/common/internal'
 import { SystemTableName } from '@bcos-ts/protocol/internal'
 import { type PackedChanges, packedOf } from '@bcos-ts/protocol/internal/cells'
 import type { ChangedRow, TableStorage, WriteBatch } from '@bcos-ts/protocol/ports'
 import { SpareScratch } from '../bytes/scratch.ts'
+import { DAMAGE_FOLDER, damageIn } from '../damage/damage-notes.ts'
 import { WriteQueue } from '../drivers/write-queue.ts'
 import { assertWrites } from '../tables/byte-text.ts'
 import {
@@ -22,11 +34,11 @@ import {
   framed,
   HEAD_BYTES,
   HistoryFiles,
-  HISTORY_BLOCKS_DEFAULT,
   type HistoryPlace,
   pathOf,
 } from './history-files.ts'
 import { HistoryReader } from './history-reader.ts'
+import { type ClosedFile, type HistoryLength, HistoryWindow } from './history-window.ts'
 import { changesOf, packedChangesOf, type UserWrites, userWritesOf } from './row-changes.ts'
 import { UndoEncoder } from './undo-record.ts'
 
@@ -35,11 +47,15 @@ const WAITING_MAX = 4
 /** Maximum number of characters of the execution notes that stay in memory. */
 const NOTES_KEPT = 2_097_152
 const NOTE_OVERHEAD = 256
+/** Number of recent blocks of which the history remembers that they wrote no table of an application. */
+const WITHOUT_ROWS_KEPT = 1024
+/** How often the writer looks for damage that it or a reader can see. */
+const INSPECT_MS = 5000
 
 /** Where the history is kept, and how much of it. */
-export interface HistoryInit extends HistoryPlace {
-  /** How many blocks before the latest have a known state. `Infinity`: all. @default 1024 */
-  readonly blocks?: number | undefined
+export interface HistoryInit extends HistoryPlace, HistoryLength {
+  /** With them, the history looks for damage while it runs, and not only at its start. */
+  readonly timers?: Timers | undefined
   readonly logger?: Logger | undefined
 }
 
@@ -62,10 +78,7 @@ export interface StorageWithHistory extends TableStorage {
  * commit.
  */
 export function withHistory(inner: TableStorage, init: HistoryInit): StorageWithHistory {
-  const writer = new HistoryWriter(inner, {
-    ...init,
-    blocks: init.blocks ?? HISTORY_BLOCKS_DEFAULT,
-  })
+  const writer = new HistoryWriter(inner, init)
   const history = new HistoryReader(init)
   /** Recent blocks that wrote no table of an application. Most blocks are such, and need no reading. */
   const withoutRows = new Set<number>()
@@ -94,7 +107,7 @@ export function withHistory(inner: TableStorage, init: HistoryInit): StorageWith
     },
     stop: async () => {
       await inner.stop()
-      writer.close()
+      writer.stop()
     },
     commit: async (batch) => {
       const { blockNumber } = batch
@@ -103,7 +116,7 @@ export function withHistory(inner: TableStorage, init: HistoryInit): StorageWith
       if (batch.notes !== undefined) notes.set(blockNumber, batch.notes)
       if (writes?.rows.length === 0 && writes.cells === undefined) withoutRows.add(blockNumber)
       else if (writes !== undefined) waiting?.set(blockNumber, writes)
-      withoutRows.delete(blockNumber - HISTORY_BLOCKS_DEFAULT)
+      withoutRows.delete(blockNumber - WITHOUT_ROWS_KEPT)
       waiting?.delete(blockNumber - WAITING_MAX)
     },
     rowChanges: (block) => {
@@ -133,11 +146,10 @@ export function withHistory(inner: TableStorage, init: HistoryInit): StorageWith
   }
 }
 
-type WriterInit = HistoryInit & { readonly blocks: number }
-
 class HistoryWriter {
   readonly #inner: TableStorage
-  readonly #init: WriterInit
+  readonly #init: HistoryInit
+  readonly #window: HistoryWindow
   readonly #logger: Logger
   readonly #writes = new WriteQueue()
   readonly #spare = new SpareScratch()
@@ -147,16 +159,18 @@ class HistoryWriter {
   /** Where the record of the latest block ends in its file. */
   #end = 0
   #isFailing = false
+  #stopInspecting = (): void => {}
 
-  constructor(inner: TableStorage, init: WriterInit) {
+  constructor(inner: TableStorage, init: HistoryInit) {
     this.#inner = inner
     this.#init = init
+    this.#window = new HistoryWindow(init)
     this.#logger = init.logger ?? silentLogger
   }
 
   oldestBlock(): number {
     const head = this.#inner.committedBlock() ?? 0
-    return Math.max(head - this.#init.blocks, (this.#first ?? head + 1) - 1)
+    return Math.max(head - this.#window.blocksMax, (this.#first ?? head + 1) - 1)
   }
 
   start(): void {
@@ -166,9 +180,18 @@ class HistoryWriter {
     } catch (error) {
       this.#fail(error)
     }
+    const { timers } = this.#init
+    const inspect = (): void => void this.#writes.run(async () => this.#inspect())
+    this.#stopInspecting()
+    if (timers !== undefined) this.#stopInspecting = every(timers, INSPECT_MS, inspect)
   }
 
-  close(): void {
+  stop(): void {
+    this.#stopInspecting()
+    this.#close()
+  }
+
+  #close(): void {
     const open = this.#open
     this.#open = undefined
     if (open !== undefined) closeSync(open.descriptor)
@@ -182,43 +205,107 @@ class HistoryWriter {
     const { blockNumber } = batch
     // Only the next block gets a record, because the storage refuses any other block.
     const isNext = blockNumber - 1 === this.#inner.committedBlock()
-    const end = isNext && this.#init.blocks > 0 ? this.#write(batch) : undefined
+    const end = isNext && this.#window.blocksMax > 0 ? this.#write(batch) : undefined
     // A history of all blocks is synced, because a power failure would leave a gap, and so cost it more than its last blocks.
-    if (end !== undefined && this.#init.blocks === Infinity) await this.#sync()
+    if (end !== undefined && this.#window.blocksMax === Infinity) await this.#sync()
     await this.#inner.commit(batch)
     if (end !== undefined) this.#end = end
   }
 
   /** Keeps the records that lead to the latest block without a gap. */
   #resume(): void {
-    const { path, blocks } = this.#init
+    const { path } = this.#init
+    const isOn = this.#window.blocksMax > 0
     const files = new HistoryFiles(this.#init)
     const head = this.#inner.committedBlock() ?? 0
-    const names = this.#files()
-    const mark = markOf(head, (table, key) => this.#inner.select(table, key))
-    const span = files.spansOf(fileOf(head)).get(head)
-    if (blocks === 0 || span === undefined || files.read(head)?.mark !== mark) {
-      if (blocks > 0 && head > 0) this.#logger.info('The history of state begins', { block: head })
-      rmSync(path, { recursive: true, force: true })
+    const last = fileOf(head)
+    const span = files.spansOf(last).get(head)
+    if (!isOn || span === undefined || !this.#has(head, files)) {
+      if (isOn && head > 0 && existsSync(path)) this.#report(last, head)
+      else if (isOn && head > 0) this.#logger.info('The history of state begins', { block: head })
+      remove(path)
       return
     }
     this.#end = span.end
-    truncateSync(pathOf(this.#init, fileOf(head)), span.end)
-    let lowest = fileOf(head)
-    while (names.has(lowest - 1) && lowest > fileOf(head - blocks + 1)) lowest -= 1
+    truncateSync(pathOf(this.#init, last), span.end)
+    this.#resumeBefore(head, files)
+  }
+
+  /** Finds the oldest file from which the files lead to that of the latest block, and removes the others. */
+  #resumeBefore(head: number, files: HistoryFiles): void {
+    const last = fileOf(head)
+    const names = readdirSync(this.#init.path).filter((name) => /^\d+\.undo$/.test(name))
+    const stored = names.map((name) => Number.parseInt(name, 10))
+    const closed: ClosedFile[] = []
+    let lowest = last
+    for (; lowest > fileOf(head - this.#window.blocksMax + 1); lowest -= 1) {
+      const found = this.#closed(lowest - 1)
+      if (found === undefined && stored.some((file) => file < lowest))
+        this.#report(lowest - 1, lowest * FILE_BLOCKS - 1)
+      if (found === undefined) break
+      closed.push(found)
+    }
     // A file that lacks the last block of its range is followed by a gap in the history.
     const isWhole = (file: number): boolean => files.spansOf(file).has((file + 1) * FILE_BLOCKS - 1)
-    while (lowest < fileOf(head) && !isWhole(lowest)) lowest += 1
+    for (; lowest < last && !isWhole(lowest); lowest += 1)
+      this.#report(lowest, (lowest + 1) * FILE_BLOCKS - 1)
+    this.#window.clear()
+    for (const one of closed.toReversed()) if (one.file >= lowest) this.#window.add(one)
     this.#first = Math.min(...files.spansOf(lowest).keys())
-    for (const file of names) {
-      if (file < lowest || file > fileOf(head)) rmSync(pathOf(this.#init, file))
+    for (const file of stored) if (file < lowest || file > last) remove(pathOf(this.#init, file))
+  }
+
+  #closed(file: number): ClosedFile | undefined {
+    const stats = statSync(pathOf(this.#init, file), { throwIfNoEntry: false })
+    const hasRecords = stats?.isFile() === true && stats.size > 0
+    return hasRecords ? { file, size: stats.size, mtimeMs: stats.mtimeMs } : undefined
+  }
+
+  /** Whether a block of this chain has an intact record. */
+  #has(block: number, files: HistoryFiles): boolean {
+    const mark = markOf(block, (table, key) => this.#inner.select(table, key))
+    const found = files.read(block)?.mark
+    // The second part of a mark is known only for the latest block.
+    if (block === this.#inner.committedBlock()) return found === mark
+    return found?.split(' ')[0] === mark.split(' ')[0]
+  }
+
+  /** Lets the history begin after the records that a reader has missed, and after a damaged record of the latest block. */
+  #inspect(): void {
+    const { path } = this.#init
+    try {
+      if (this.#first === undefined) return
+      const head = this.#inner.committedBlock() ?? 0
+      const files = new HistoryFiles(this.#init)
+      const missed = damageIn(path).flatMap(({ block }) => block ?? [])
+      if (missed.length > 0) remove(join(path, DAMAGE_FOLDER))
+      const block = [head, ...missed]
+        .filter((one) => one > this.oldestBlock() && one <= head)
+        .toSorted((a, b) => b - a)
+        .find((one) => (one === head ? files.read(one) === undefined : !this.#has(one, files)))
+      if (block === undefined) return
+      const file = fileOf(block)
+      this.#report(file, Math.min(head, (file + 1) * FILE_BLOCKS - 1))
+      if (file < fileOf(head)) return this.#dropBefore(file + 1)
+      this.#first = undefined
+      this.#close()
+    } catch {
+      // A fault of the database or of the system says nothing about the history. The next inspection tries again.
     }
   }
 
-  #files(): ReadonlySet<number> {
-    mkdirSync(this.#init.path, { recursive: true })
-    const names = readdirSync(this.#init.path).filter((name) => /^\d+\.undo$/.test(name))
-    return new Set(names.map((name) => Number.parseInt(name, 10)))
+  #report(file: number, oldestBlock: number): void {
+    const text =
+      'A file of the history of state is damaged or incomplete; the history begins after it'
+    this.#logger.warn(text, { file: pathOf(this.#init, file), oldestBlock })
+  }
+
+  #dropBefore(kept: number): void {
+    if (this.#first === undefined || kept <= fileOf(this.#first)) return
+    const oldest = fileOf(this.#first)
+    this.#first = kept * FILE_BLOCKS
+    this.#window.dropBefore(kept)
+    for (let file = oldest; file < kept; file++) remove(pathOf(this.#init, file))
   }
 
   /** Writes the record of a block, and returns its end in the file. */
@@ -253,12 +340,24 @@ class HistoryWriter {
   #descriptorFor(block: number): number {
     const file = fileOf(block)
     if (this.#open?.file === file) return this.#open.descriptor
-    this.close()
+    this.#close()
     const isNew = this.#first === undefined || block % FILE_BLOCKS === 0
-    if (isNew) {
-      this.#end = 0
-      const kept = fileOf(Math.max(this.#first ?? block, block - this.#init.blocks))
-      for (const old of this.#files()) if (old < kept) rmSync(pathOf(this.#init, old))
+    if (isNew) this.#end = 0
+    if (this.#first !== undefined && isNew) {
+      const closed = this.#closed(file - 1)
+      if (closed === undefined) {
+        this.#report(file - 1, block - 1)
+        this.#first = undefined
+      } else {
+        this.#window.add(closed)
+        this.#dropBefore(this.#window.firstKept(block))
+        remove(pathOf(this.#init, file))
+      }
+    }
+    if (this.#first === undefined) {
+      this.#window.clear()
+      remove(this.#init.path)
+      mkdirSync(this.#init.path, { recursive: true })
     }
     this.#open = { file, descriptor: openSync(pathOf(this.#init, file), isNew ? 'w' : 'r+') }
     return this.#open.descriptor
@@ -275,7 +374,7 @@ class HistoryWriter {
   /** Ends the history after a failed write. The next record that can be written begins it anew, and removes the files before it. */
   #fail(error: unknown): void {
     this.#first = undefined
-    this.close()
+    this.#close()
     if (this.#isFailing) return
     this.#isFailing = true
     this.#logger.warn('The history of state cannot be written, and begins anew when it can', {
@@ -284,6 +383,8 @@ class HistoryWriter {
     })
   }
 }
+
+const remove = (path: string): void => rmSync(path, { recursive: true, force: true })
 
 /**
  * The mark that identifies a state: the hash of its block and the last id of its rows. With these two, a state is the same whichever way it

@@ -4,4 +4,5 @@
  */
 export type { HistoryPlace } from './history-files.ts'
 export { HistoryReader } from './history-reader.ts'
+export type { HistoryLength } from './history-window.ts'
 export { type HistoryInit, type StorageWithHistory, withHistory } from './history-writer.ts'

@@ -79,11 +79,14 @@ export function cutLogs(cuts: readonly LogCut[], logger: Logger): void {
     const copy = `${file}.damaged`
     copyFileSync(file, copy)
     truncateSync(file, keptBytes)
-    logger.error('The log of the database is damaged; the blocks behind the damage are lost here', {
-      file,
-      byte: keptBytes,
-      copy,
-    })
+    logger.error(
+      'The log of the database is damaged; what was written behind the damage is lost here',
+      {
+        file,
+        byte: keptBytes,
+        copy,
+      },
+    )
   }
 }
 

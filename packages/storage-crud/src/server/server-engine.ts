@@ -48,7 +48,11 @@ export function noteHeight(dataFolder: string, state: DatabaseState): DatabaseSt
   return state
 }
 
-function serverReader(kind: ServerKind, init: ServerEngineInit, place?: StoragePlace): StorageReader {
+function serverReader(
+  kind: ServerKind,
+  init: ServerEngineInit,
+  place?: StoragePlace,
+): StorageReader {
   const failsFast = place?.failsFast === true
   const folder = place?.path ? dirname(place.path) : undefined
   const { threadFile = kind.threadFile, rules = DEFAULT_RULES } = init

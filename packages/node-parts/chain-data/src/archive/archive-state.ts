@@ -2,7 +2,7 @@
  * What commands can find out about an archive without reading all of it.
  * @module
  */
-import { existsSync, readFileSync, rmSync } from 'node:fs'
+import { readFileSync, rmSync, statSync } from 'node:fs'
 import { join } from 'node:path'
 import { isBcosError, whenLoaded } from '@bcos-ts/common/internal'
 import { replaceFile } from '@bcos-ts/common/internal/files'
@@ -84,12 +84,14 @@ const problemFileOf = (dataFolder: string): string => join(dataFolder, '.archive
 /** Why the running group has last failed to archive blocks. */
 export function archiveProblemOf(dataFolder: string): string | undefined {
   const file = problemFileOf(dataFolder)
-  return existsSync(file) ? readFileSync(file, 'utf8') : undefined
+  return statSync(file, { throwIfNoEntry: false })?.isFile() === true
+    ? readFileSync(file, 'utf8')
+    : undefined
 }
 
 export function noteArchiveProblem(dataFolder: string, reason: string | undefined): void {
   try {
-    if (reason === undefined) rmSync(problemFileOf(dataFolder), { force: true })
+    if (reason === undefined) rmSync(problemFileOf(dataFolder), { recursive: true, force: true })
     else replaceFile(problemFileOf(dataFolder), reason)
   } catch {
     // The disk of the group refuses writes, which the group reports itself. The log has the reason.

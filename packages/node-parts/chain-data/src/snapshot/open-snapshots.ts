@@ -29,7 +29,9 @@ export function openSnapshots(
   const cipher = encryption?.entries
   const folder = join(dataFolder, SNAPSHOTS_FOLDER)
   const snapshots =
-    interval > 0 ? new SnapshotMaker({ interval, thread, folder, cipher }, components) : undefined
+    interval > 0
+      ? new SnapshotMaker({ interval, thread, folder, path: database, cipher }, components)
+      : undefined
   if (blocksMin === 0 || chain.height() > 0 || reopen === undefined) {
     removeDrafts(database)
     return { snapshots }
@@ -49,6 +51,7 @@ export function openSnapshots(
     genesisHash,
     reopen,
     progress,
+    logger,
   })
   return { snapshots, join: { blocksMin, draft } }
 }

@@ -1,7 +1,16 @@
 import { existsSync, rmSync } from 'node:fs'
 import { dirname } from 'node:path'
 import { setImmediate } from 'node:timers/promises'
-import { assert, concatBytes, fromHex, toHex, utf8 } from '@bcos-ts/common'
+import {
+  assert,
+  concatBytes,
+  fromHex,
+  isBcosError,
+  type Logger,
+  messageOf,
+  toHex,
+  utf8,
+} from '@bcos-ts/common/internal'
 import { moveFile } from '@bcos-ts/common/internal/files'
 import {
   FalseSnapshotError,
@@ -38,6 +47,7 @@ export interface FolderDraftInit {
   readonly reopen: (replace: () => void | Promise<void>) => Promise<void>
   /** Called with the number of keys so far, while a server is filled. */
   readonly progress?: (keys: number) => void
+  readonly logger?: Logger
 }
 
 const BLOCKS = utf8('b')
@@ -54,13 +64,26 @@ export class FolderDraft implements SnapshotDraft {
   constructor(init: FolderDraftInit) {
     this.#init = init
     const path = partsOf(init.database)
-    const level = createLevelByteStore({ path })
+    const level = createLevelByteStore({ path, logger: init.logger })
     this.#store =
       init.cipher === undefined ? checkedStore(level) : encryptedStore(level, init.cipher, path)
   }
 
+  /** Reads what an earlier attempt has left. After any failure, all parts are downloaded again. */
   async start(): Promise<void> {
-    await this.#store.start()
+    try {
+      await this.#store.start()
+      for await (const _ of this.#store.range());
+    } catch (error) {
+      this.#init.logger?.warn('The parts of a snapshot are damaged, and are downloaded again', {
+        folder: partsOf(this.#init.database),
+        reason: isBcosError(error)
+          ? String(error.details['reason'] ?? error.code)
+          : messageOf(error),
+      })
+      await this.discard()
+      await this.#store.start()
+    }
   }
 
   async stop(): Promise<void> {
@@ -125,7 +148,7 @@ export class FolderDraft implements SnapshotDraft {
   /** In place, while the group is closed. After an interruption the database is empty, and the node joins again. */
   async #fillServer(rows: AsyncIterable<RowsOfKey>, height: number): Promise<void> {
     const { database, storage, progress } = this.#init
-    await this.start()
+    await this.#store.start()
     try {
       await withData({ dataFolder: dirname(database), storage }, (empty) => {
         assert(empty.load !== undefined, 'the engine has declared that it can load')

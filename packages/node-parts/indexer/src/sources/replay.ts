@@ -5,7 +5,13 @@
  */
 import { rm } from 'node:fs/promises'
 import { join } from 'node:path'
-import { equalBytes, type Logger, messageOf, silentLogger } from '@bcos-ts/common/internal'
+import {
+  equalBytes,
+  isBcosError,
+  type Logger,
+  messageOf,
+  silentLogger,
+} from '@bcos-ts/common/internal'
 import type { Block } from '@bcos-ts/protocol'
 import type {
   BlockExecutor,
@@ -108,7 +114,11 @@ export class Replay {
           return await this.#giveUp(`block ${next} has another result`)
         await store.commit(executed, block.signatures)
       } catch (error) {
-        return this.#giveUp(messageOf(error))
+        if (!isBcosError(error, 'STORAGE_CORRUPT') && !isBcosError(error, 'STORAGE_DAMAGED'))
+          return this.#giveUp(messageOf(error))
+        await this.#discard()
+        // The index reports this, and asks again.
+        throw new IndexUnavailableError(`${this.#init.path} is damaged, and is made again`)
       }
     }
     return { rows: this.#storage?.rowChanges?.(number), notes: this.#storage?.notes?.(number) }
