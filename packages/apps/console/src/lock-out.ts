@@ -15,7 +15,7 @@ import { hasTableOwners } from '@bcos-ts/sdk/internal'
 import { nothingIf } from './owner-key.ts'
 import type { Session } from './session.ts'
 
-/** Blocks that are searched for a transaction of an account. Such an account has no other trace in the state. */
+/** Blocks that are searched for a transaction of an account if the index has none. Such an account has no other trace in the state. */
 const RECENT_BLOCKS = 500
 
 const isSame = (a: string, b: string): boolean =>
@@ -31,6 +31,10 @@ async function isKnown(session: Session, user: NativeUser, address: string): Pro
     .getStatus(address)
     .catch(nothingIf('SDK_CALL_FAILED'))
   if (status !== undefined && status.state !== 'nonexistent') return true
+  const sent = await client.index
+    .transactions({ sender: address, limit: 1 })
+    .catch(nothingIf('SDK_RPC_ERROR'))
+  if (sent !== undefined && sent.items.length > 0) return true
   const height = await client.getBlockNumber()
   for (let number = height; number > Math.max(0, height - RECENT_BLOCKS); number--) {
     const block = await client.getFullBlock(number).catch(nothingIf('SDK_RPC_ERROR'))

@@ -22,6 +22,8 @@ import { type Ask, listOf, numberOf, type RunningNodeView, textOf } from './node
 const POLL_MS = 500
 /** A group with enough sealers changes its block or view at least this often (protocol/pbft §7). */
 const PROGRESS_MS = 15_000
+/** A node that follows its group gets a block of its peers within this time. */
+const CATCH_UP_MS = 10_000
 const CLOCK_AHEAD_MS = 5000
 
 const NOT_A_MEMBER = -40_009
@@ -112,7 +114,7 @@ async function checkGroup(
     checkGenesis(name('Genesis'), hash, genesisHashOf(genesis, suite)),
     checkRole(name('Role'), members, running.nodeId),
     checkQuorum(name('Sealers'), { members, consensusType, forwarded, nameOf }, running),
-    await checkHeight(name('Height'), groupId, ask),
+    await checkHeight(name('Height'), { groupId, ask }, timers),
     ...(await checkContractVersions(groupId, running, nameOf, members.sealers)),
     await checkClock(name('Clock'), { groupId, ask }, clock),
     (await checkStall(name('Progress'), groupId, running)) ??
@@ -204,7 +206,8 @@ function checkQuorum(
 
 const CONNECT = say('sealersRemedy')
 
-async function checkHeight(check: Text, groupId: number, ask: Ask): Promise<Finding> {
+async function checkHeight(check: Text, question: GroupQuestion, timers: Timers): Promise<Finding> {
+  const { groupId, ask } = question
   const status = recordOf((await ask('getSyncStatus', [groupId])).result)
   const own = numberOf(status['blockNumber'])
   if (own === undefined) return skipped(check, say('notReported'))
@@ -221,10 +224,24 @@ async function checkHeight(check: Text, groupId: number, ask: Ask): Promise<Find
   if (differing !== undefined) {
     return wrong(check, say('resultDiffers', { block: differing }), DIFFERS)
   }
-  if (own >= best - 1) return ok(check, say('heightEqual', { block: own, count: peers.length }))
+  if (own >= best || (await reaches(best, question, timers)))
+    return ok(check, say('heightEqual', { block: best, count: peers.length }))
   return status['isSyncing'] === true
     ? warning(check, say('heightSyncing', { block: own, best }), say('waitRemedy'))
     : wrong(check, say('heightStuck', { block: own, best }), say('heightRemedy'))
+}
+
+/** Whether the node gets a block soon. The number of missing blocks says little: two can be a moment, and one an hour. */
+async function reaches(
+  block: number,
+  { groupId, ask }: GroupQuestion,
+  timers: Timers,
+): Promise<boolean> {
+  for (let waitedMs = 0; waitedMs < CATCH_UP_MS; waitedMs += POLL_MS) {
+    await sleep(timers, POLL_MS)
+    if ((numberOf((await ask('getBlockNumber', [groupId])).result) ?? 0) >= block) return true
+  }
+  return false
 }
 
 const DIFFERS = say('resultRemedy')

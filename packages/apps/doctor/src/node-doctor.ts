@@ -77,7 +77,11 @@ export async function examineNodeBriefly(
   const found = await readFiles(join(folder, 'config.ini'))
   if (!('files' in found)) return [found]
   const { files, groups, suite } = found
-  const own = [...(await checkOwnFiles(found, clock)), ...(await checkDisks(groups, clock.nowMs())), ...checkDamage(groups)]
+  const own = [
+    ...(await checkOwnFiles(found, clock)),
+    ...(await checkDisks(groups, clock.nowMs())),
+    ...checkDamage(groups),
+  ]
   if (isWaiting(folder, clock.nowMs())) return own
   try {
     const view = await viewRunningNode(files, { mustAnswerInMs: TIMEOUT_MS })

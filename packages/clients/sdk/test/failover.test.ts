@@ -45,6 +45,17 @@ const gone = (wasSent: boolean) => () => {
 
 const at = (height: number) => (method: string) => (method === 'getGroupList' ? [1] : `0x${height}`)
 
+it('leaves a node that stays one block behind in a quiet group', async () => {
+  let nowMs = 0
+  const nodes = [new ScriptedTransport(at(4)), new ScriptedTransport(at(5))]
+  const transport = failoverTransport(nodes, { clock: { nowMs: () => nowMs } })
+  const height = () => transport.request('getBlockNumber', [1])
+  expect([await height(), await height()]).toEqual(['0x4', '0x4'])
+  nowMs += 4000
+  await height()
+  expect(await height()).toBe('0x5')
+})
+
 describe('a node with unreadable answers', () => {
   const spoiling = (spoilt: RegExp, honest: Transport): Transport =>
     new ScriptedTransport((method, params) => {

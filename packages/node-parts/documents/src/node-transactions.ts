@@ -11,7 +11,8 @@ import type { DocumentsInit } from './init.ts'
 
 /** The pause before the same transaction is sent again. */
 const BACKOFF = { firstMs: 5000, maxMs: 600_000 }
-const BLOCKS_VALID = 100
+/** As for a client: almost a minute at ten blocks a second. */
+const BLOCKS_VALID = 500
 
 export class NodeTransactions {
   readonly #init: DocumentsInit

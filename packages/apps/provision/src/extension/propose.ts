@@ -34,8 +34,11 @@ import {
 import { assertOwnChainId, runningChainIds } from './chain-ids.ts'
 import { proposalJson, type SignedProposal } from './proposal-file.ts'
 
-/** How many blocks a proposal stays valid by default. Proposals must expire, because signatures cannot be withdrawn. */
-const BLOCKS_DEFAULT = 100_000
+/**
+ * How many blocks a proposal stays valid by default: a week at ten blocks a second, because the chain knows only its last block, and the
+ * pace can rise while people decide. Proposals must expire, because signatures cannot be withdrawn.
+ */
+const BLOCKS_DEFAULT = 6_000_000
 const BLOCKS = { min: 1, max: 10 ** 15 - 1 }
 
 /** The options of `bcos-ts extension propose`, as typed. */

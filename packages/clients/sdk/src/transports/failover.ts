@@ -97,7 +97,7 @@ class Failover implements Transport {
     return this.#tryEach({ groupId, isChange }, async (member) => {
       const result = await member.transport.request(method, params)
       if (method === 'getBlockNumber' && groupId !== undefined) {
-        member.learnHeight(groupId, readNumber(method, result))
+        member.learnHeight(groupId, readNumber(method, result), this.#clock.nowMs())
       }
       return result
     })
@@ -158,6 +158,8 @@ class Failover implements Transport {
       if (nowMs - member.failedAtMs < PENALTY_MS) return 3
       if (groupId === undefined) return 0
       if (member.groups?.has(groupId) === false) return 2
+      // In a quiet group, three blocks can be hours.
+      if (this.#members.some((other) => member.lacksOldBlockOf(other, groupId))) return 1
       return member.heights.has(groupId) && highest - heightOf(member) > LAG_MAX ? 1 : 0
     }
     return this.#members.toSorted((a, b) => rank(a) - rank(b))
@@ -188,7 +190,7 @@ class Failover implements Transport {
       for (const groupId of this.#groups) {
         if (!member.groups.has(groupId)) continue
         const height = await member.transport.request('getBlockNumber', [groupId])
-        member.learnHeight(groupId, readNumber('getBlockNumber', height))
+        member.learnHeight(groupId, readNumber('getBlockNumber', height), this.#clock.nowMs())
       }
     } catch (error) {
       if (isBcosError(error, 'SDK_NO_CONNECTION') || isBcosError(error, 'SDK_INVALID_ANSWER'))

@@ -2,7 +2,7 @@ import { LruMap } from '@bcos-ts/common/internal'
 import { BLOOM_BYTES } from './listed-block.ts'
 
 const PAGE_BLOCKS = 256
-/** Maximum number of cached pages of blooms: 64 MiB. The most recently used half of them is never evicted, and is enough for the widest query. */
+/** Maximum number of cached pages of blooms: 64 MiB. The most recently used half of them is never evicted, and is enough for a query of 100,000 blocks. */
 const PAGES_MAX = 1024
 
 interface Page {

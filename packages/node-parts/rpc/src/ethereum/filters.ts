@@ -18,7 +18,8 @@ import { pendingView } from './views.ts'
 
 const FILTERS_MAX = 1024
 const UNUSED_MS = 300_000
-const BLOCKS_PER_POLL = 1024
+/** More than the blocks of {@link UNUSED_MS} at ten a second, so that a filter which is polled rarely does not fall behind. */
+const BLOCKS_PER_POLL = 4096
 /** At least this many hashes of new transactions are kept for filters that are polled late. */
 const ARRIVALS_KEPT = 50_000
 /** Maximum number of complete transactions in the answer to one poll. */

@@ -30,7 +30,9 @@ import {
 import { findBlock, listOf, optional, readAddress, readBlockNumber, readHash } from './params.ts'
 import { logView } from './views.ts'
 
+/** A search covers this many blocks, or more if they were made within a month. The limits of time and logs bound its work. */
 const RANGE_MAX = 100_000
+const RANGE_MS = 31 * 86_400_000
 const LOGS_MAX = 10_000
 const DATA_BYTES_MAX = 33_554_432
 /** Memory of a log without its data. */
@@ -197,6 +199,12 @@ async function scan(
   return { logs, next }
 }
 
+/** The time between two blocks. Block 0 has the time of the genesis file, which can be long before the first transaction. */
+function spanMsOf({ group: { chain } }: Context, from: number, to: number): number {
+  const [first, last] = [chain.header(Math.max(from, 1)), chain.header(to)]
+  return first && last ? Number(last.timestamp - first.timestamp) : Infinity
+}
+
 /** The logs of the receipts that the index has named. `undefined` when the whole block must be read, or is cheaper. */
 function logsAt(
   context: Context,
@@ -258,12 +266,12 @@ export async function allLogs(
 ): Promise<JsonValue> {
   const [from, to] = rangeOf(context, filter)
   const advice = (end: number) => `try with this block range [${quantity(from)}, ${quantity(end)}]`
-  if (to - from >= RANGE_MAX) {
-    throw overLimit(`exceed maximum block range: ${RANGE_MAX}; ${advice(from + RANGE_MAX - 1)}`)
-  }
   const first = context.group.chain.firstBlock()
   if (Math.max(from, 1) < first && to > 0) {
     throw refused(`this node has the blocks from ${first} on and still downloads the older ones`)
+  }
+  if (to - from >= RANGE_MAX && (await whenLoaded(() => spanMsOf(context, from, to))) > RANGE_MS) {
+    throw overLimit(`exceed maximum block range: ${RANGE_MAX}; ${advice(from + RANGE_MAX - 1)}`)
   }
   const { logs, next, limit } = await scanLogs(context, index, { criteria, from, to })
   if (limit !== undefined) throw overLimit(`${limit}; ${advice(next - 1)}`)

@@ -42,7 +42,11 @@ export async function samplesOfMachine({
       { certificate },
     ])
   const read = found.flatMap((one) => (one.status === 'fulfilled' ? one.value : []))
-  const damage = Array.from(damagedFiles, ([group, count]): Sample => ['bcos_damaged_files', count, { group }])
+  const damage = Array.from(damagedFiles, ([group, count]): Sample => [
+    'bcos_damaged_files',
+    count,
+    { group },
+  ])
   return [...read, ...damage, ...certificates, ...samplesOfToken(token)]
 }
 
