@@ -27,6 +27,6 @@ it.each([
   ['a configured number of slow and large blocks', { blocks: 2048 }, HOUR_MS, 2 ** 24, 2048],
   ['no more than the blocks of the database', { blocksMax: 256 }, 100, 170, 256],
   ['all blocks', { blocks: Infinity }, HOUR_MS, 2 ** 24, 1_280_000],
-])('keeps %s', (_, length, blockMs, blockBytes, blocks) => {
+])('keeps %s', (_, ...[length, blockMs, blockBytes, blocks]) => {
   expect(keptBlocks(length, blockMs, blockBytes)).toBe(blocks)
 })

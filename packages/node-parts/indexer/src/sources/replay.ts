@@ -114,11 +114,7 @@ export class Replay {
           return await this.#giveUp(`block ${next} has another result`)
         await store.commit(executed, block.signatures)
       } catch (error) {
-        if (!isBcosError(error, 'STORAGE_CORRUPT') && !isBcosError(error, 'STORAGE_DAMAGED'))
-          return this.#giveUp(messageOf(error))
-        await this.#discard()
-        // The index reports this, and asks again.
-        throw new IndexUnavailableError(`${this.#init.path} is damaged, and is made again`)
+        return this.#fail(error)
       }
     }
     return { rows: this.#storage?.rowChanges?.(number), notes: this.#storage?.notes?.(number) }
@@ -136,6 +132,14 @@ export class Replay {
     await storage.start()
     this.#storage = storage
     return openChain(storage)
+  }
+
+  /** A damaged copy is made again: the index reports the error, and asks once more. Other failures end the work. */
+  async #fail(error: unknown): Promise<undefined> {
+    if (!isBcosError(error, 'STORAGE_CORRUPT') && !isBcosError(error, 'STORAGE_DAMAGED'))
+      return this.#giveUp(messageOf(error))
+    await this.#discard()
+    throw new IndexUnavailableError(`${this.#init.path} is damaged, and is made again`)
   }
 
   async #giveUp(reason: string): Promise<undefined> {
