@@ -18,15 +18,19 @@ function keptBlocks(length: HistoryLength, blockMs: number, blockBytes: number):
 }
 
 it.each([
-  ['a day at ten blocks a second', {}, 100, 170, 864_128],
-  ['1,024 blocks at one an hour', {}, HOUR_MS, 170, 1024],
-  ['1 GiB of full blocks', {}, 100, 131_072, 8192],
-  ['1,024 blocks, however large', {}, 100, 2 ** 24, 1024],
-  ['a bounded number of blocks while it synchronises', {}, 0, 170, 2 ** 20],
-  ['a configured number of quick blocks', { blocks: 1024 }, 100, 170, 1024],
-  ['a configured number of slow and large blocks', { blocks: 2048 }, HOUR_MS, 2 ** 24, 2048],
-  ['no more than the blocks of the database', { blocksMax: 256 }, 100, 170, 256],
-  ['all blocks', { blocks: Infinity }, HOUR_MS, 2 ** 24, 1_280_000],
-])('keeps %s', (_, ...[length, blockMs, blockBytes, blocks]) => {
-  expect(keptBlocks(length, blockMs, blockBytes)).toBe(blocks)
+  ['a day at ten blocks a second', keptBlocks({}, 100, 170), 864_128],
+  ['1,024 blocks at one an hour', keptBlocks({}, HOUR_MS, 170), 1024],
+  ['1 GiB of full blocks', keptBlocks({}, 100, 131_072), 8192],
+  ['1,024 blocks, however large', keptBlocks({}, 100, 2 ** 24), 1024],
+  ['a bounded number of blocks while it synchronises', keptBlocks({}, 0, 170), 2 ** 20],
+  ['a configured number of quick blocks', keptBlocks({ blocks: 1024 }, 100, 170), 1024],
+  [
+    'a configured number of slow and large blocks',
+    keptBlocks({ blocks: 2048 }, HOUR_MS, 2 ** 24),
+    2048,
+  ],
+  ['no more than the blocks of the database', keptBlocks({ blocksMax: 256 }, 100, 170), 256],
+  ['all blocks', keptBlocks({ blocks: Infinity }, HOUR_MS, 2 ** 24), 1_280_000],
+])('keeps %s', (_, kept, blocks) => {
+  expect(kept).toBe(blocks)
 })

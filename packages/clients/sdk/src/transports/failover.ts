@@ -81,7 +81,7 @@ class Failover implements Transport {
   readonly #groups = new Set<number>()
 
   constructor(transports: readonly Transport[], { clock = systemClock }: FailoverOptions) {
-    this.#members = transports.map((transport) => new Member(transport))
+    this.#members = transports.map((transport) => new Member(transport, clock))
     this.#clock = clock
     if (transports.every(({ push }) => push !== undefined)) {
       this.push = new FailoverPush(this.#members, (groupId, isChange, run) =>
@@ -97,7 +97,7 @@ class Failover implements Transport {
     return this.#tryEach({ groupId, isChange }, async (member) => {
       const result = await member.transport.request(method, params)
       if (method === 'getBlockNumber' && groupId !== undefined) {
-        member.learnHeight(groupId, readNumber(method, result), this.#clock.nowMs())
+        member.learnHeight(groupId, readNumber(method, result))
       }
       return result
     })
@@ -190,7 +190,7 @@ class Failover implements Transport {
       for (const groupId of this.#groups) {
         if (!member.groups.has(groupId)) continue
         const height = await member.transport.request('getBlockNumber', [groupId])
-        member.learnHeight(groupId, readNumber('getBlockNumber', height), this.#clock.nowMs())
+        member.learnHeight(groupId, readNumber('getBlockNumber', height))
       }
     } catch (error) {
       if (isBcosError(error, 'SDK_NO_CONNECTION') || isBcosError(error, 'SDK_INVALID_ANSWER'))

@@ -1,3 +1,4 @@
+import type { Clock } from '@bcos-ts/common'
 import type { Transport } from '../transport.ts'
 
 /** A node has a block of another one after this time, unless it is behind. */
@@ -14,13 +15,16 @@ export class Member {
   readonly heights: Map<number, number> = new Map()
   /** For each group: when the node first reported its known height, and when it last reported any. */
   readonly #reports = new Map<number, { readonly firstMs: number; readonly lastMs: number }>()
+  readonly #clock: Clock
 
-  constructor(transport: Transport) {
+  constructor(transport: Transport, clock: Clock) {
+    this.#clock = clock
     this.transport = transport
   }
 
   /** Notes a reported height of a group. A lower report does not decrease the known height. */
-  learnHeight(groupId: number, height: number, nowMs: number): void {
+  learnHeight(groupId: number, height: number): void {
+    const nowMs = this.#clock.nowMs()
     const isNew = height > (this.heights.get(groupId) ?? -1)
     const firstMs = isNew ? nowMs : (this.#reports.get(groupId)?.firstMs ?? nowMs)
     this.#reports.set(groupId, { firstMs, lastMs: nowMs })
