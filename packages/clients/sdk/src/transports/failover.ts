@@ -81,7 +81,7 @@ class Failover implements Transport {
   readonly #groups = new Set<number>()
 
   constructor(transports: readonly Transport[], { clock = systemClock }: FailoverOptions) {
-    this.#members = transports.map((transport) => new Member(transport))
+    this.#members = transports.map((transport) => new Member(transport, clock))
     this.#clock = clock
     if (transports.every(({ push }) => push !== undefined)) {
       this.push = new FailoverPush(this.#members, (groupId, isChange, run) =>
@@ -158,6 +158,8 @@ class Failover implements Transport {
       if (nowMs - member.failedAtMs < PENALTY_MS) return 3
       if (groupId === undefined) return 0
       if (member.groups?.has(groupId) === false) return 2
+      // In a quiet group, three blocks can be hours.
+      if (this.#members.some((other) => member.lacksOldBlockOf(other, groupId))) return 1
       return member.heights.has(groupId) && highest - heightOf(member) > LAG_MAX ? 1 : 0
     }
     return this.#members.toSorted((a, b) => rank(a) - rank(b))

@@ -5,7 +5,13 @@
  */
 import { rm } from 'node:fs/promises'
 import { join } from 'node:path'
-import { equalBytes, type Logger, messageOf, silentLogger } from '@bcos-ts/common/internal'
+import {
+  equalBytes,
+  isBcosError,
+  type Logger,
+  messageOf,
+  silentLogger,
+} from '@bcos-ts/common/internal'
 import type { Block } from '@bcos-ts/protocol'
 import type {
   BlockExecutor,
@@ -108,7 +114,7 @@ export class Replay {
           return await this.#giveUp(`block ${next} has another result`)
         await store.commit(executed, block.signatures)
       } catch (error) {
-        return this.#giveUp(messageOf(error))
+        return this.#fail(error)
       }
     }
     return { rows: this.#storage?.rowChanges?.(number), notes: this.#storage?.notes?.(number) }
@@ -126,6 +132,14 @@ export class Replay {
     await storage.start()
     this.#storage = storage
     return openChain(storage)
+  }
+
+  /** A damaged copy is made again: the index reports the error, and asks once more. Other failures end the work. */
+  async #fail(error: unknown): Promise<undefined> {
+    if (!isBcosError(error, 'STORAGE_CORRUPT') && !isBcosError(error, 'STORAGE_DAMAGED'))
+      return this.#giveUp(messageOf(error))
+    await this.#discard()
+    throw new IndexUnavailableError(`${this.#init.path} is damaged, and is made again`)
   }
 
   async #giveUp(reason: string): Promise<undefined> {
