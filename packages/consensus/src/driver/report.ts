@@ -34,14 +34,30 @@ export function reportCommit(logger: Logger, block: CommittedBlock, state: PbftS
 
 const VOTE_LINES = { sign: 'handleSignMsg Succ', commit: 'handleCommitMsg Succ' }
 
-/** One line for each proposal and vote of another sealer that a step accepted. `monitor.awk` counts them. */
+/** Warns once when a leader is found slow, and tells when it leads again. */
+function reportSlowLeaders(logger: Logger, before: PbftState, after: PbftState): void {
+  for (const [index, { isPassedOver, probationUntilMs }] of after.leaders) {
+    const was = before.leaders.get(index)
+    if (isPassedOver === (was?.isPassedOver ?? false)) continue
+    const fields = { sealer: (after.committee.sealers[index] ?? '').slice(0, 8), index }
+    if (!isPassedOver) logger.info('A sealer that was slow gets its turns as leader again', fields)
+    else if (probationUntilMs !== was?.probationUntilMs)
+      logger.warn(
+        'A sealer is much slower than the others, so its turns as leader are passed over until it has recovered. Check its disk, its load and its links',
+        fields,
+      )
+  }
+}
+
+/** One line for each proposal and vote of another sealer that a step accepted, which `monitor.awk` counts, and for each verdict on a leader. */
 export function reportAccepted(
   logger: Logger,
   event: PbftEvent,
   { before, after }: { readonly before: PbftState; readonly after: PbftState },
 ): void {
   const nodeIdx = after.committee.self
-  if (event.type === 'prepare' && after.round !== undefined) {
+  if (event.type === 'head') reportSlowLeaders(logger, before, after)
+  else if (event.type === 'prepare' && after.round !== undefined) {
     const { view, index, proposal } = after.round
     if (proposal === before.round?.proposal) return
     const reqNum = after.head.number + 1

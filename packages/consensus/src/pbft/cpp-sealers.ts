@@ -23,7 +23,7 @@ export function isBesideCpp({ hasCppMembers, cppSealers, committee }: PbftState)
 }
 
 /** Whether this node and the other running sealers that bind their votes are too few for a quorum. */
-function needsCppSealers({ committee, cppSealers, links, hanging }: PbftState): boolean {
+export function needsCppSealers({ committee, cppSealers, links, hanging }: PbftState): boolean {
   const binding = committee.working.filter(
     (index) => links.get(index)?.isUp === true && !hanging.has(index) && !cppSealers.has(index),
   )

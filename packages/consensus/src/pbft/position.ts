@@ -11,17 +11,30 @@ import { votesForRound } from './votes.ts'
 
 /** Sends this node's lock, view, proposal and votes to a sealer that connects. When a quorum is connected again, timeouts start anew. */
 export function onPeers(draft: Draft, event: PeersEvent): void {
-  const { state, nowMs } = draft
+  const { state } = draft
   for (const index of event.stopped ?? [])
     update(draft, { heardAtMs: new Map(draft.state.heardAtMs).set(index, -Infinity) })
   const links = linksAfter(state, event)
   if (links === undefined) return
   const isComplete = !isQuorumReachable(state) && isQuorumReachable({ ...state, links })
   update(draft, { links })
-  if (isComplete && state.changeCycle > 0) update(draft, { changeCycle: 0, lastConsensusMs: nowMs })
+  if (isComplete && state.changeCycle > 0) shortenTimeouts(draft)
   for (const [index, { isUp }] of links) {
     if (isUp && state.links.get(index)?.isUp !== true) tellPosition(draft, index)
   }
+}
+
+/** Forgets the timeouts of an outage. Every second outage leaves one more, or a sealer could keep them short by coming and going. */
+function shortenTimeouts(draft: Draft): void {
+  const { changeCycle, reunions, turn } = draft.state
+  const kept = Math.floor(reunions / 2)
+  if (changeCycle <= kept) return
+  update(draft, {
+    changeCycle: kept,
+    reunions: reunions + 1,
+    lastConsensusMs: draft.nowMs,
+    turn: { ...turn, owed: undefined, waitedMs: 0, ownMs: 0 },
+  })
 }
 
 /** The connections to the sealers after this event, or `undefined` when nothing has changed. */

@@ -8,6 +8,7 @@ import { judgePrepare } from './checks.ts'
 import { type Draft, update } from './draft.ts'
 import { lockOf, offerLock, persistVotes } from './lock.ts'
 import type { CompleteProposal } from './proposal.ts'
+import { isPassedOver } from './slow-leaders.ts'
 import {
   consensusHeight,
   type ExecutedEvent,
@@ -137,14 +138,16 @@ export function isTurnToSeal(state: PbftState): boolean {
 }
 
 /**
- * Whether only absent leaders have had a turn at this height, as far as this node knows. No sealer then has a lock, so the
+ * Whether only absent or passed-over leaders have had a turn at this height, as far as this node knows. No sealer then has a lock, so the
  * leader need not wait for its proof. If this node is wrong, that costs a view.
  */
-export function isFirstTurn({ committee, head, view, links, hanging, voted }: PbftState): boolean {
+export function isFirstTurn(state: PbftState): boolean {
+  const { committee, head, view, links, hanging, voted } = state
   if (view >= committee.working.length || (view > 0 && voted !== undefined)) return false
   for (let earlier = 0; earlier < view; earlier++) {
     const leader = leaderOf(committee, earlier, head.number)
-    if (links.get(leader)?.isUp !== false && !hanging.has(leader)) return false
+    const isAbsent = links.get(leader)?.isUp === false || hanging.has(leader)
+    if (!isAbsent && !isPassedOver(state, leader)) return false
   }
   return true
 }

@@ -7,6 +7,8 @@ import type { Committee } from '../committee.ts'
 import type { VoteBinding } from './binding.ts'
 import type { Proposal, SignedBody, VoteKind } from './messages.ts'
 import type { CompleteProposal } from './proposal.ts'
+import type { EndedTurn, LeaderRecord } from './slow-leaders.ts'
+import type { Parent, Turn } from './turn.ts'
 
 /** The last committed block. */
 export interface Head {
@@ -105,6 +107,19 @@ export interface PbftState {
   readonly viewTimeouts: number
   /** Consecutive timeouts. Each increases the next timeout. */
   readonly changeCycle: number
+  /** Views that have used up their time without a proposal while transactions waited, since the timeouts began anew. */
+  readonly emptyViews: number
+  /** How often a quorum was connected again after timeouts, since the timeouts began anew. */
+  readonly reunions: number
+  /** How long a leader may collect the transactions that wait in this node's pool; `undefined` while none waits. */
+  readonly collectMs: number | undefined
+  readonly turn: Turn
+  readonly parent: Parent | undefined
+  /** The last turn of each leader at this height in which transactions waited. */
+  readonly endedTurns: ReadonlyMap<number, EndedTurn>
+  readonly leaders: ReadonlyMap<number, LeaderRecord>
+  /** The turns of slow leaders that this node has given up while the present transactions waited. */
+  readonly passOvers: number
   /** Time of the last commit, view change or timeout. */
   readonly lastConsensusMs: number
   readonly lastQuorumMs: number
@@ -215,6 +230,19 @@ export interface PeersEvent extends Timed {
 interface LateEvent extends Timed {
   readonly type: 'late'
   readonly index: number
+  /** Whether the message is a commit vote for the last block. */
+  readonly isLastCommit: boolean
+}
+
+/** Transactions have begun or ceased to wait in this node's pool, or to fill a block. */
+interface PoolEvent extends Timed {
+  readonly type: 'pool'
+  readonly collectMs: number | undefined
+}
+
+/** A `persist` effect has ended. */
+interface StoredEvent extends Timed {
+  readonly type: 'stored'
 }
 
 interface TimerEvent extends Timed {
@@ -233,6 +261,8 @@ export type PbftEvent =
   | HeadEvent
   | PeersEvent
   | LateEvent
+  | PoolEvent
+  | StoredEvent
   | TimerEvent
 
 /**

@@ -21,6 +21,7 @@ import {
   retryFuture,
   takeUpEarly,
 } from './round.ts'
+import { passOverDeadlineMs, recordsAfterBlock } from './slow-leaders.ts'
 import {
   consensusHeight,
   type DurableVotes,
@@ -31,8 +32,21 @@ import {
   type Transition,
   type VoteEvent,
 } from './state.ts'
-import { fetchDeadlineMs, HEARD_EVERY_MS, repeatDeadlineMs, viewDeadlineMs } from './timing.ts'
-import { concludeViewChanges, currentLeader, onViewChange, timeOut } from './view-change.ts'
+import {
+  fetchDeadlineMs,
+  FIRST_TIMEOUTS,
+  HEARD_EVERY_MS,
+  repeatDeadlineMs,
+  viewDeadlineMs,
+} from './timing.ts'
+import { newTurn, onLateCommit, onStored, parentFrom, watchTurn } from './turn.ts'
+import {
+  concludeViewChanges,
+  currentLeader,
+  onViewChange,
+  passOver,
+  timeOut,
+} from './view-change.ts'
 import { votesAbove, withVote } from './votes.ts'
 
 /** What a node knows at its start, from which the first state is made. */
@@ -62,7 +76,12 @@ export function startPbft(init: PbftInit): Transition {
     toView: view,
     isLeaderFailed: false,
     viewTimeouts: 0,
-    changeCycle: 0,
+    ...FIRST_TIMEOUTS,
+    collectMs: undefined,
+    turn: newTurn(init.nowMs),
+    parent: undefined,
+    endedTurns: new Map(),
+    leaders: new Map(),
     lastConsensusMs: init.nowMs,
     lastQuorumMs: 0,
     round: undefined,
@@ -90,12 +109,13 @@ export function startPbft(init: PbftInit): Transition {
 export function step(state: PbftState, event: PbftEvent): Transition {
   const draft: Draft = { state, effects: [], nowMs: event.nowMs }
   if (event.type === 'head') onHead(draft, event)
+  else if (event.type === 'pool') update(draft, { collectMs: event.collectMs })
   else if (isSealer(state.committee)) apply(draft, event)
   if (isSealer(draft.state.committee) && draft.state !== state) settle(draft)
   return { state: draft.state, effects: draft.effects }
 }
 
-function apply(draft: Draft, event: Exclude<PbftEvent, HeadEvent>): void {
+function apply(draft: Draft, event: Exclude<PbftEvent, { type: 'head' | 'pool' }>): void {
   switch (event.type) {
     case 'prepare': {
       const { prepare, deferUpTo } = event
@@ -120,7 +140,10 @@ function apply(draft: Draft, event: Exclude<PbftEvent, HeadEvent>): void {
     case 'peers':
       return onPeers(draft, event)
     case 'late':
+      if (event.isLastCommit) onLateCommit(draft, event.index)
       return noteRunning(draft, event.index)
+    case 'stored':
+      return onStored(draft)
     case 'timer':
       return onTimer(draft)
     default:
@@ -160,6 +183,7 @@ function onVote(draft: Draft, event: VoteEvent): void {
 function onTimer(draft: Draft): void {
   const { nowMs, state } = draft
   if (nowMs >= viewDeadlineMs(state)) return timeOut(draft)
+  if (nowMs >= passOverDeadlineMs(state)) return passOver(draft)
   if (nowMs >= fetchDeadlineMs(state)) requestTransactions(draft)
   if (nowMs >= repeatDeadlineMs(state)) repeatPosition(draft)
 }
@@ -170,6 +194,8 @@ function onHead(draft: Draft, event: HeadEvent): void {
   const { head, committee, consensusTimeoutMs } = event
   if (head.number <= state.head.number) return
   const isSame = isSameCommittee(committee, state.committee)
+  const isNext = head.number === consensusHeight(state)
+  const hasSameIndices = isSame || committee.sealers.join() === state.committee.sealers.join()
   const changes = [...state.viewChanges].filter(
     ([index, { height }]) => height >= head.number && index !== committee.self,
   )
@@ -181,7 +207,12 @@ function onHead(draft: Draft, event: HeadEvent): void {
     toView: 0,
     isLeaderFailed: false,
     viewTimeouts: 0,
-    changeCycle: 0,
+    ...FIRST_TIMEOUTS,
+    turn: newTurn(nowMs),
+    parent: isSame && isNext ? parentFrom(state, nowMs) : undefined,
+    endedTurns: new Map(),
+    // The sealers of rPBFT keep their indices, and so their records, when other ones begin to work.
+    leaders: hasSameIndices ? recordsAfterBlock(state, nowMs) : new Map(),
     lastConsensusMs: nowMs,
     lastQuorumMs: 0,
     round: undefined,
@@ -212,4 +243,5 @@ function settle(draft: Draft): void {
     isMoving = isViewEntered || isReproposed || isRetried
   }
   concludeVotes(draft)
+  watchTurn(draft)
 }

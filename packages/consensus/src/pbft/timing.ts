@@ -3,13 +3,15 @@
  * @module
  */
 import { isSealer, leaderOf } from '../committee.ts'
+import { passOverDeadlineMs } from './slow-leaders.ts'
 import type { PbftState } from './state.ts'
+import { waitedUpMs } from './turn.ts'
 
 /** Time limit for a view without a proposal, and for an executed proposal without a commit. */
 export const VIEW_TIMEOUT_MS = 3000
 /** Each consecutive timeout is longer by this factor. */
 const TIMEOUT_FACTOR = 1.5
-/** Longest timeout. In C++ nodes it grows to hours. */
+/** Longest timeout until each leader has failed to propose within it. In C++ nodes it grows to hours. */
 export const TIMEOUT_MAX_MS = 10_000
 /** Longest timeout with a proposal. Large blocks on slow machines and links need more time than an absent leader. */
 const ROUND_TIMEOUT_MAX_MS = 120_000
@@ -36,7 +38,13 @@ const REFUSED_TIMEOUT_MS = 500
  */
 const SILENT_AFTER_MS = 2500
 
-function stretched(delayMs: number, cycle: number, maxMs: number = TIMEOUT_MAX_MS): number {
+/** The counters of a height at its start, and of an idle group. */
+export const FIRST_TIMEOUTS: Pick<
+  PbftState,
+  'changeCycle' | 'emptyViews' | 'reunions' | 'passOvers'
+> = { changeCycle: 0, emptyViews: 0, reunions: 0, passOvers: 0 }
+
+function stretched(delayMs: number, cycle: number, maxMs: number = ROUND_TIMEOUT_MAX_MS): number {
   return Math.min(delayMs * TIMEOUT_FACTOR ** cycle, Math.max(delayMs, maxMs))
 }
 
@@ -96,24 +104,34 @@ export function isQuorumReachable({
   return up.length + 1 >= committee.quorum
 }
 
+/** Each stage of a round has its timeout, and all waits for the leader together have one. */
 function presentDeadlineMs(state: PbftState): number {
-  const { round, changeCycle } = state
+  const { isLeaderFailed, round, changeCycle } = state
+  const stageMs = stageDeadlineMs(state)
+  if (isLeaderFailed || round?.stage !== 'executed') return stageMs
+  return Math.min(stageMs, waitedUpMs(state, stretched(VIEW_TIMEOUT_MS, changeCycle)))
+}
+
+function stageDeadlineMs(state: PbftState): number {
+  const { round, changeCycle, emptyViews, committee, isLeaderFailed } = state
   const baseMs = Math.max(state.lastConsensusMs, state.lastQuorumMs)
   if (round !== undefined && round.arrivedAtMs >= baseMs) {
-    const maxMs = ROUND_TIMEOUT_MAX_MS
     switch (round.stage) {
       case 'fetching':
-        return baseMs + stretched(VIEW_TIMEOUT_MS, changeCycle, maxMs)
+        return baseMs + stretched(VIEW_TIMEOUT_MS, changeCycle)
       case 'executing':
-        return round.arrivedAtMs + stretched(state.consensusTimeoutMs, changeCycle, maxMs)
+        return round.arrivedAtMs + stretched(state.consensusTimeoutMs, changeCycle)
       case 'executed':
-        return round.executedAtMs + stretched(VIEW_TIMEOUT_MS, changeCycle, maxMs)
+        return round.executedAtMs + stretched(VIEW_TIMEOUT_MS, changeCycle)
       case 'failed':
         return round.arrivedAtMs + REFUSED_TIMEOUT_MS
       case 'committing':
     }
   }
-  return baseMs + stretched(VIEW_TIMEOUT_MS, changeCycle)
+  if (round?.isCommitSent === true && !isLeaderFailed)
+    return baseMs + stretched(VIEW_TIMEOUT_MS, changeCycle)
+  const maxMs = stretched(TIMEOUT_MAX_MS, Math.max(0, emptyViews - committee.working.length))
+  return baseMs + stretched(VIEW_TIMEOUT_MS, changeCycle, maxMs)
 }
 
 /** Time of the next request for missing transactions. */
@@ -139,5 +157,10 @@ export function repeatDeadlineMs(state: PbftState): number {
 /** Time of the next `timer` event; `Infinity` for none. */
 export function deadlineMs(state: PbftState): number {
   if (!isSealer(state.committee)) return Infinity
-  return Math.min(viewDeadlineMs(state), fetchDeadlineMs(state), repeatDeadlineMs(state))
+  return Math.min(
+    viewDeadlineMs(state),
+    passOverDeadlineMs(state),
+    fetchDeadlineMs(state),
+    repeatDeadlineMs(state),
+  )
 }

@@ -8,8 +8,10 @@ import { viewOfCppSealers } from './cpp-sealers.ts'
 import { type Draft, update } from './draft.ts'
 import { offerLock, persistVotes } from './lock.ts'
 import { tellPosition } from './position.ts'
+import { withEndedTurn } from './slow-leaders.ts'
 import type { PbftState, ViewChange, ViewChangeEvent } from './state.ts'
-import { CHANGE_CYCLE_MAX, isLeaderSilent, isTimeUsedUp } from './timing.ts'
+import { CHANGE_CYCLE_MAX, FIRST_TIMEOUTS, isLeaderSilent, isTimeUsedUp } from './timing.ts'
+import { newTurn } from './turn.ts'
 import { votesFromView } from './votes.ts'
 
 /**
@@ -17,7 +19,7 @@ import { votesFromView } from './votes.ts'
  * view would stay valid after the outage, and a malicious sealer could pair it with its own request to choose each view up to that one.
  */
 export function timeOut(draft: Draft): void {
-  const { round, view, changeCycle, viewTimeouts } = draft.state
+  const { round, view, changeCycle, viewTimeouts, emptyViews, collectMs } = draft.state
   const toView = Math.max(view + 1, draft.state.toView, viewOfCppSealers(draft.state))
   const wasExecuted = round?.stage === 'executed'
   draft.effects.push({
@@ -26,8 +28,13 @@ export function timeOut(draft: Draft): void {
     toView,
     txCount: wasExecuted ? round?.proposal.transactionHashes.length : undefined,
   })
-  if (isTimeUsedUp(draft.state, draft.nowMs))
-    update(draft, { changeCycle: Math.min(changeCycle + 1, CHANGE_CYCLE_MAX) })
+  if (isTimeUsedUp(draft.state, draft.nowMs)) {
+    const isEmptyView = viewTimeouts === 0 && round === undefined && collectMs !== undefined
+    update(draft, {
+      changeCycle: Math.min(changeCycle + 1, CHANGE_CYCLE_MAX),
+      emptyViews: emptyViews + Number(isEmptyView),
+    })
+  }
   noteHangingLeader(draft)
   update(draft, { viewTimeouts: viewTimeouts + 1 })
   askForView(draft, toView)
@@ -40,10 +47,22 @@ function noteHangingLeader(draft: Draft): void {
     update(draft, { hanging: new Set(state.hanging).add(leader) })
 }
 
-/** The leader of an idle group gives up its turn. All sealers follow at once. */
+/**
+ * The leader of an idle group gives up its turn. All sealers follow at once. Only a node that knows of no work itself shortens its timeouts,
+ * because any leader can claim to be idle.
+ */
 export function passTurn(draft: Draft): void {
-  update(draft, { changeCycle: 0 })
-  askForView(draft, draft.state.toView + 1)
+  const { collectMs, voted, lock, turn, toView } = draft.state
+  const isIdle = collectMs === undefined && voted === undefined && lock === undefined
+  update(draft, { ...(isIdle && FIRST_TIMEOUTS), turn: { ...turn, isPassed: true } })
+  askForView(draft, toView + 1)
+}
+
+/** Gives up the turn of a slow leader. That is no failed view, so timeouts and the size of blocks stay as they are. */
+export function passOver(draft: Draft): void {
+  const { view, passOvers, turn } = draft.state
+  if (turn.busySinceMs !== undefined) update(draft, { passOvers: passOvers + 1 })
+  askForView(draft, view + 1)
 }
 
 /**
@@ -123,6 +142,8 @@ function enterView(draft: Draft, view: number): void {
     viewTimeouts: 0,
     lastConsensusMs: draft.nowMs,
     round: undefined,
+    turn: newTurn(draft.nowMs),
+    endedTurns: withEndedTurn(state, draft.nowMs),
     votes: votesFromView(state, view),
     viewChanges: new Map(kept),
   })

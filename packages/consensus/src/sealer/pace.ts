@@ -13,7 +13,7 @@ const TRANSACTION_MS = 25
  * Shortest average time between partly filled blocks. Each block costs all nodes time, and brings pending transactions closer to their
  * block limit.
  */
-const SUSTAINED_MS = 150
+export const SUSTAINED_MS = 150
 /** After a quiet period, blocks may be this far ahead of that average: 230 blocks. So 500 blocks take at least 40 seconds. */
 const BURST_MS = 230 * SUSTAINED_MS
 /** How long a leader waits after the first pending transaction, so that others that were sent with it can arrive. */

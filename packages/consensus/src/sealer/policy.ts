@@ -8,7 +8,7 @@ import type { PacedTimes } from './pace.ts'
 export const EMPTY_BLOCK_INTERVAL_MS = 1000
 
 /** Time that a new leader waits for lock proofs. */
-const EVIDENCE_MS = 150
+export const EVIDENCE_MS = 150
 
 /** The facts from which a leader decides when to close a block. */
 export interface SealingView {

@@ -1,0 +1,47 @@
+/**
+ * The events from which the protocol judges the pace of leaders.
+ * @module
+ */
+import { decodeBody, decodeEnvelope } from '../pbft/codec.ts'
+import { PacketId } from '../pbft/messages.ts'
+import type { PbftEvent, PbftState } from '../pbft/state.ts'
+import { SUSTAINED_MS } from '../sealer/pace.ts'
+import { EMPTY_BLOCK_INTERVAL_MS } from '../sealer/policy.ts'
+import type { PbftOptions } from './host.ts'
+import type { Reading } from './incoming.ts'
+
+interface PoolView {
+  readonly pending: number
+  readonly txCountLimit: number
+  readonly options: PbftOptions
+  readonly nowMs: number
+}
+
+/** The event that tells the protocol of a change in the pool, or `undefined` if it knows enough. */
+export function poolEvent(state: PbftState, view: PoolView): PbftEvent | undefined {
+  const { pending, txCountLimit, options, nowMs } = view
+  const mostMs = options.isPaceAutomatic === true ? SUSTAINED_MS : EMPTY_BLOCK_INTERVAL_MS
+  const partlyFilledMs = Math.min(options.minBlockGenerationMs, mostMs)
+  const collectMs = pending === 0 ? undefined : pending < txCountLimit ? partlyFilledMs : 0
+  return collectMs === state.collectMs ? undefined : { type: 'pool', collectMs, nowMs }
+}
+
+interface Delivery {
+  readonly payload: Uint8Array
+  /** The sealer that has delivered the packet. */
+  readonly index: number
+  readonly nowMs: number
+}
+
+/** The event for a dropped packet that still shows something about its author, or `undefined`. The session proves the author. */
+export function lateEvent(
+  state: PbftState,
+  reading: Reading,
+  { payload, index, nowMs }: Delivery,
+): PbftEvent | undefined {
+  if (!('reason' in reading) || reading.isNear !== true) return undefined
+  const { packetId, data } = decodeEnvelope(payload)
+  const isLastCommit = packetId === PacketId.commit && decodeBody(data).height === state.head.number
+  if (!isLastCommit && !state.hanging.has(index)) return undefined
+  return { type: 'late', index, isLastCommit, nowMs }
+}

@@ -1,0 +1,161 @@
+/**
+ * Measures how long this node waits for the leader in its turn. Only what the leader itself owes is counted, because other sealers could
+ * lengthen the rest of a round.
+ * @module
+ */
+import { leaderOf } from '../committee.ts'
+import { EVIDENCE_MS } from '../sealer/policy.ts'
+import { type Draft, update } from './draft.ts'
+import type { VoteKind } from './messages.ts'
+import { consensusHeight, type PbftState } from './state.ts'
+import { voteOf, votesForRound } from './votes.ts'
+
+/** What this node cannot go on without, and only the leader has. */
+interface Owed {
+  readonly what: 'proposal' | 'transactions' | VoteKind
+  /** The number of sign votes. A commit vote is owed only from the last of them, for which the leader may have waited. */
+  readonly signs: number
+  /** When it is due, which may be in the future. */
+  readonly sinceMs: number
+}
+
+/** The turn of the leader of the current view. */
+export interface Turn {
+  readonly startMs: number
+  /** Since when the turn has work; `undefined` in an idle group. */
+  readonly busySinceMs: number | undefined
+  readonly owed: Owed | undefined
+  /** The finished waits for the leader. */
+  readonly waitedMs: number
+  /** The part of those waits in which the leader could have had the last block. */
+  readonly ownMs: number
+  /** Whether the leader has sent an empty proposal. */
+  readonly isPassed: boolean
+}
+
+/** The last block, if this node has decided it by votes. */
+export interface Parent {
+  readonly proposer: number
+  readonly committedAtMs: number
+  /** When the commit vote of each sealer has arrived, and at the earliest {@link committedAtMs}. */
+  readonly votedAtMs: ReadonlyMap<number, number>
+}
+
+export function newTurn(startMs: number): Turn {
+  return {
+    startMs,
+    busySinceMs: undefined,
+    owed: undefined,
+    waitedMs: 0,
+    ownMs: 0,
+    isPassed: false,
+  }
+}
+
+const leaderIn = ({ committee, view, head }: PbftState): number =>
+  leaderOf(committee, view, head.number)
+
+function hasLeaderVoted(state: PbftState, kind: VoteKind): boolean {
+  const vote = voteOf(state, kind, { height: consensusHeight(state), index: leaderIn(state) })
+  return vote !== undefined && vote.view >= state.view
+}
+
+/** The time for which an honest leader may collect transactions in this view. */
+const collectingMs = ({ view, collectMs = 0 }: PbftState): number =>
+  view === 0 ? collectMs : EVIDENCE_MS
+
+function owedNow(state: PbftState, nowMs: number): Owed | undefined {
+  const { round, committee, turn, collectMs } = state
+  if (leaderIn(state) === committee.self) return undefined
+  if (round === undefined) {
+    if (collectMs === undefined || turn.isPassed) return undefined
+    const sinceMs = Math.max(nowMs, turn.startMs + collectingMs(state))
+    return { what: 'proposal', signs: 0, sinceMs }
+  }
+  if (round.stage === 'fetching') return { what: 'transactions', signs: 0, sinceMs: nowMs }
+  const what = round.isCommitSent ? 'commit' : 'sign'
+  if (round.stage !== 'executed' || hasLeaderVoted(state, what)) return undefined
+  if (votesForRound(state, what).length !== committee.quorum - 1) return undefined
+  return { what, signs: votesForRound(state, 'sign').length, sinceMs: nowMs }
+}
+
+/** Whether the leader has ended a wait. One that the vote of another sealer has ended was no wait for the leader. */
+function isDelivered(state: PbftState, { what }: Owed): boolean {
+  if (what === 'proposal') return state.round !== undefined || state.turn.isPassed
+  return what === 'transactions' || hasLeaderVoted(state, what)
+}
+
+/**
+ * When the leader could have committed the last block: it had voted for it, and so had a quorum without the proposer. Until then that
+ * proposer may have kept the block or its own vote from the leader.
+ */
+function hadParentAtMs(state: PbftState): number {
+  const { parent, committee } = state
+  if (parent === undefined) return Infinity
+  const timesMs = [...parent.votedAtMs]
+    .filter(([index]) => index !== parent.proposer || committee.maxFaulty === 0)
+    .map(([, atMs]) => atMs)
+    .toSorted((a, b) => a - b)
+  const quorumMs = timesMs[committee.quorum - 1] ?? Infinity
+  return Math.max(quorumMs, parent.votedAtMs.get(leaderIn(state)) ?? Infinity)
+}
+
+/** The turn with its present wait counted up to now. */
+export function turnUntil(state: PbftState, nowMs: number): Turn {
+  const { turn } = state
+  if (turn.owed === undefined) return turn
+  const { what, sinceMs } = turn.owed
+  const ableMs = what === 'proposal' ? hadParentAtMs(state) + collectingMs(state) : sinceMs
+  return {
+    ...turn,
+    owed: undefined,
+    waitedMs: turn.waitedMs + Math.max(0, nowMs - sinceMs),
+    ownMs: turn.ownMs + Math.max(0, nowMs - Math.max(sinceMs, ableMs)),
+  }
+}
+
+/** Starts and ends the waits for the leader. Called after every change. */
+export function watchTurn(draft: Draft): void {
+  const { state, nowMs } = draft
+  const { turn } = state
+  const was = turn.owed
+  const owed = owedNow(state, nowMs)
+  const isBusy = state.collectMs !== undefined || state.round !== undefined
+  const busySinceMs = isBusy ? (turn.busySinceMs ?? nowMs) : undefined
+  if (was?.what === owed?.what && was?.signs === owed?.signs) {
+    const isSooner = was !== undefined && owed !== undefined && owed.sinceMs < was.sinceMs
+    if (isSooner || busySinceMs !== turn.busySinceMs)
+      update(draft, { turn: { ...turn, busySinceMs, owed: isSooner ? owed : was } })
+    return
+  }
+  const counted = was !== undefined && isDelivered(state, was) ? turnUntil(state, nowMs) : turn
+  update(draft, { turn: { ...counted, busySinceMs, owed } })
+}
+
+/** Begins the wait for a vote anew, because the time of this node's own write is not that of the leader. */
+export function onStored(draft: Draft): void {
+  const { turn, round } = draft.state
+  if (turn.owed === undefined || round?.stage !== 'executed') return
+  update(draft, { turn: { ...turn, owed: { ...turn.owed, sinceMs: draft.nowMs } } })
+}
+
+/** Notes a commit vote for the last block. */
+export function onLateCommit(draft: Draft, index: number): void {
+  const { parent } = draft.state
+  if (parent === undefined || parent.votedAtMs.has(index)) return
+  const votedAtMs = new Map(parent.votedAtMs).set(index, draft.nowMs)
+  update(draft, { parent: { ...parent, votedAtMs } })
+}
+
+/** The block of this state's round as the parent of the next height. */
+export function parentFrom(state: PbftState, nowMs: number): Parent | undefined {
+  if (state.round?.stage !== 'committing') return undefined
+  const votedAtMs = new Map(votesForRound(state, 'commit').map(({ index }) => [index, nowMs]))
+  return { proposer: state.round.index, committedAtMs: nowMs, votedAtMs }
+}
+
+/** When the waits of the turn add up to this time; `Infinity` while the leader owes nothing. */
+export function waitedUpMs({ turn }: PbftState, limitMs: number): number {
+  const { owed, waitedMs } = turn
+  return owed === undefined ? Infinity : owed.sinceMs + Math.max(0, limitMs - waitedMs)
+}
