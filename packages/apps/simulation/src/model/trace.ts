@@ -68,7 +68,7 @@ export function hasBlocks({ protocolId, payload }: FrameMessage): boolean {
 }
 
 /** The first bytes of the packets that bring transactions, and that offer them. */
-const TRANSACTION_TYPES: ReadonlySet<number | undefined> = new Set([1, 4])
+const TRANSACTION_TYPES: ReadonlySet<number | undefined> = new Set([2, 5])
 
 /** What a message of a PBFT group carries. */
 export function kindOf(message: ModelMessage): MessageKind | undefined {
