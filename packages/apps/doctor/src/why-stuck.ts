@@ -7,6 +7,8 @@ import { fieldsOf, tableOf, type Terminal } from '@bcos-ts/shell/internal'
 import { listOf, numberOf, textOf } from './node-rpc.ts'
 
 const ID_DIGITS = 8
+const SLOW =
+  'is passed over as leader until it has recovered; check its disk, its load and its links'
 
 /** The answer of `getConsensusProgress` as text: one summary sentence, then details. */
 export function progressText(terminal: Terminal, answer: unknown): string {
@@ -28,10 +30,15 @@ export function progressText(terminal: Terminal, answer: unknown): string {
     ['transactions that wait', text('pendingTransactions')],
     ['view timeout', seconds(progress['patienceMs'])],
   ]
-  const rows = listOf(progress['sealers']).map((one) => sealerRow(recordOf(one)))
+  const sealers = listOf(progress['sealers']).map(recordOf)
+  const slow = sealers.filter(({ isPassedOver }) => isPassedOver === true)
+  const rows = sealers.map(sealerRow)
   const head = ['sealer', 'session', 'heard', 'sign', 'commit', 'view', 'asks for']
   return [
     `${terminal.colors.bold('Missing:')} ${text('missing')}`,
+    ...slow.map(
+      (sealer) => `${terminal.colors.bold('Slow:')} node ${short(sealer['nodeId'])} ${SLOW}`,
+    ),
     '',
     fieldsOf(terminal, fields),
     '',

@@ -36,7 +36,7 @@ export function addWhyStuck({ program, terminal }: CommandContext): void {
     })
 }
 
-/** The progress of the other groups of a node in which transactions wait or a sealer is not connected. */
+/** The progress of the other groups of a node in which transactions wait or a sealer is slow or not connected. */
 async function waitingGroups(ask: Ask, shown: number): Promise<readonly unknown[]> {
   const ids = listOf((await ask('getGroupList')).result).filter((id) => id !== shown)
   const answers = await Promise.all(ids.map((id) => ask('getConsensusProgress', [id])))
@@ -47,7 +47,10 @@ async function waitingGroups(ask: Ask, shown: number): Promise<readonly unknown[
         (numberOf(pendingTransactions) ?? 0) > 0 ||
         listOf(sealers)
           .map(recordOf)
-          .some(({ isSelf, isConnected }) => isSelf !== true && isConnected !== true),
+          .some(
+            ({ isSelf, isConnected, isPassedOver }) =>
+              isPassedOver === true || (isSelf !== true && isConnected !== true),
+          ),
     )
 }
 

@@ -39,9 +39,10 @@ export function lateEvent(
   reading: Reading,
   { payload, index, nowMs }: Delivery,
 ): PbftEvent | undefined {
-  if (!('reason' in reading) || reading.isNear !== true) return undefined
+  if (!('reason' in reading) || reading.own === undefined) return undefined
+  const { isNear = false } = reading
   const { packetId, data } = decodeEnvelope(payload)
-  const isLastCommit = packetId === PacketId.commit && decodeBody(data).height === state.head.number
-  if (!isLastCommit && !state.hanging.has(index)) return undefined
-  return { type: 'late', index, isLastCommit, nowMs }
+  const commitHeight = packetId === PacketId.commit ? decodeBody(data).height : undefined
+  if (commitHeight === undefined && !state.hanging.has(index)) return undefined
+  return { type: 'late', index, commitHeight, isNear, nowMs }
 }

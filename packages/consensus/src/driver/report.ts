@@ -39,7 +39,7 @@ function reportSlowLeaders(logger: Logger, before: PbftState, after: PbftState):
   for (const [index, { isPassedOver, probationUntilMs }] of after.leaders) {
     const was = before.leaders.get(index)
     if (isPassedOver === (was?.isPassedOver ?? false)) continue
-    const fields = { sealer: (after.committee.sealers[index] ?? '').slice(0, 8), index }
+    const fields = { index, sealer: after.committee.sealers[index] }
     if (!isPassedOver) logger.info('A sealer that was slow gets its turns as leader again', fields)
     else if (probationUntilMs !== was?.probationUntilMs)
       logger.warn(

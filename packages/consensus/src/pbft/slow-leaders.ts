@@ -113,7 +113,8 @@ export function withEndedTurn(state: PbftState, nowMs: number): PbftState['ended
   const { committee, view, head, endedTurns, round, links, hanging } = state
   const leader = leaderOf(committee, view, head.number)
   const { busySinceMs, waitedMs, ownMs, isPassed } = turnUntil(state, nowMs)
-  const isAbsent = round === undefined && (links.get(leader)?.isUp === false || hanging.has(leader))
+  const isSkipped = hanging.has(leader) && waitedMs < SYNC_MS
+  const isAbsent = round === undefined && (links.get(leader)?.isUp === false || isSkipped)
   if (busySinceMs === undefined || isAbsent) return endedTurns
   const isMissed = round === undefined && !isPassed
   return new Map(endedTurns).set(leader, { tookMs: nowMs - busySinceMs, waitedMs, ownMs, isMissed })
@@ -127,10 +128,13 @@ export function recordsAfterBlock(state: PbftState, nowMs: number): Records {
   const change = (index: number, part: Partial<LeaderRecord>): void =>
     void leaders.set(index, { ...(leaders.get(index) ?? NO_RECORD), ...part })
   const turns = withEndedTurn(state, nowMs)
-  for (const [index, { tookMs, isMissed }] of turns) {
-    const { turnMs = tookMs, probationUntilMs } = leaders.get(index) ?? NO_RECORD
+  for (const [index, turn] of turns) {
+    const record = leaders.get(index) ?? NO_RECORD
+    // A slow leader must not raise the measure by keeping its block from another one, which is then late too.
+    const tookMs = turn.tookMs - Math.max(0, turn.waitedMs - Math.max(turn.ownMs, record.echoMs))
+    const { turnMs = tookMs, probationUntilMs } = record
     // The average rises faster than it falls, so a group that slows down as a whole blames nobody.
-    if (!isMissed || probationUntilMs === undefined)
+    if (!turn.isMissed || probationUntilMs === undefined)
       change(index, { turnMs: turnMs + (tookMs - turnMs) / (tookMs > turnMs ? 2 : 4) })
   }
   // The first block of a committee has no parent here. Its new members learn of their turn late.

@@ -230,8 +230,10 @@ export interface PeersEvent extends Timed {
 interface LateEvent extends Timed {
   readonly type: 'late'
   readonly index: number
-  /** Whether the message is a commit vote for the last block. */
-  readonly isLastCommit: boolean
+  /** The height of the message, if it is a commit vote. */
+  readonly commitHeight: number | undefined
+  /** Whether the sealer is at most one block behind. */
+  readonly isNear: boolean
 }
 
 /** Transactions have begun or ceased to wait in this node's pool, or to fill a block. */

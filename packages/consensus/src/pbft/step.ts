@@ -140,8 +140,8 @@ function apply(draft: Draft, event: Exclude<PbftEvent, { type: 'head' | 'pool' }
     case 'peers':
       return onPeers(draft, event)
     case 'late':
-      if (event.isLastCommit) onLateCommit(draft, event.index)
-      return noteRunning(draft, event.index)
+      if (event.commitHeight !== undefined) onLateCommit(draft, event.index, event.commitHeight)
+      return event.isNear ? noteRunning(draft, event.index) : undefined
     case 'stored':
       return onStored(draft)
     case 'timer':

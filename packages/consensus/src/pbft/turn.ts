@@ -39,6 +39,8 @@ export interface Parent {
   readonly committedAtMs: number
   /** When the commit vote of each sealer has arrived, and at the earliest {@link committedAtMs}. */
   readonly votedAtMs: ReadonlyMap<number, number>
+  /** The same for the block before. A sealer is `in step` if that vote had come by the commit of the last block. */
+  readonly earlierAtMs: ReadonlyMap<number, number | 'in step'>
 }
 
 export function newTurn(startMs: number): Turn {
@@ -100,17 +102,30 @@ function hadParentAtMs(state: PbftState): number {
   return Math.max(quorumMs, parent.votedAtMs.get(leaderIn(state)) ?? Infinity)
 }
 
+/**
+ * The part of the wait for a proposal that no other sealer can have caused. A leader that was kept behind may lack the transactions too,
+ * so only the time that it has needed for the last block counts.
+ */
+function ownPartMs(state: PbftState, sinceMs: number, nowMs: number): number {
+  const { parent } = state
+  const leader = leaderIn(state)
+  const earlierMs = parent?.earlierAtMs.get(leader)
+  if (earlierMs === 'in step')
+    return nowMs - Math.max(sinceMs, hadParentAtMs(state) + collectingMs(state))
+  return (parent?.votedAtMs.get(leader) ?? -Infinity) - (earlierMs ?? Infinity)
+}
+
 /** The turn with its present wait counted up to now. */
 export function turnUntil(state: PbftState, nowMs: number): Turn {
   const { turn } = state
   if (turn.owed === undefined) return turn
   const { what, sinceMs } = turn.owed
-  const ableMs = what === 'proposal' ? hadParentAtMs(state) + collectingMs(state) : sinceMs
+  const ownMs = what === 'proposal' ? ownPartMs(state, sinceMs, nowMs) : nowMs - sinceMs
   return {
     ...turn,
     owed: undefined,
     waitedMs: turn.waitedMs + Math.max(0, nowMs - sinceMs),
-    ownMs: turn.ownMs + Math.max(0, nowMs - Math.max(sinceMs, ableMs)),
+    ownMs: turn.ownMs + Math.max(0, ownMs),
   }
 }
 
@@ -139,23 +154,29 @@ export function onStored(draft: Draft): void {
   update(draft, { turn: { ...turn, owed: { ...turn.owed, sinceMs: draft.nowMs } } })
 }
 
-/** Notes a commit vote for the last block. */
-export function onLateCommit(draft: Draft, index: number): void {
-  const { parent } = draft.state
-  if (parent === undefined || parent.votedAtMs.has(index)) return
-  const votedAtMs = new Map(parent.votedAtMs).set(index, draft.nowMs)
-  update(draft, { parent: { ...parent, votedAtMs } })
+/** Notes a commit vote for one of the last two blocks. */
+export function onLateCommit(draft: Draft, index: number, height: number): void {
+  const { nowMs, state } = draft
+  const { parent, head } = state
+  if (parent === undefined) return
+  const { votedAtMs, earlierAtMs } = parent
+  if (height === head.number && !votedAtMs.has(index))
+    update(draft, { parent: { ...parent, votedAtMs: new Map(votedAtMs).set(index, nowMs) } })
+  else if (height === head.number - 1 && !earlierAtMs.has(index))
+    update(draft, { parent: { ...parent, earlierAtMs: new Map(earlierAtMs).set(index, nowMs) } })
 }
 
 /** The block of this state's round as the parent of the next height. */
 export function parentFrom(state: PbftState, nowMs: number): Parent | undefined {
   if (state.round?.stage !== 'committing') return undefined
   const votedAtMs = new Map(votesForRound(state, 'commit').map(({ index }) => [index, nowMs]))
-  return { proposer: state.round.index, committedAtMs: nowMs, votedAtMs }
+  const inStep = [...(state.parent?.votedAtMs.keys() ?? [])]
+  const earlierAtMs = new Map(inStep.map((index) => [index, 'in step' as const]))
+  return { proposer: state.round.index, committedAtMs: nowMs, votedAtMs, earlierAtMs }
 }
 
 /** When the waits of the turn add up to this time; `Infinity` while the leader owes nothing. */
 export function waitedUpMs({ turn }: PbftState, limitMs: number): number {
   const { owed, waitedMs } = turn
-  return owed === undefined ? Infinity : owed.sinceMs + Math.max(0, limitMs - waitedMs)
+  return owed === undefined ? Infinity : Math.ceil(owed.sinceMs + Math.max(0, limitMs - waitedMs))
 }

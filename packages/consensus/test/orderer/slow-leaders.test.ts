@@ -15,14 +15,14 @@ interface Setting {
 }
 
 class WatchedGroup extends Group {
-  /** The members that have named a slow one. */
-  readonly namers: number[]
+  /** The warnings of slow members, such as `0 names 3`. */
+  readonly warnings: string[]
   /** The number of blocks that each member has proposed and got votes for. */
   readonly led: number[]
 
   constructor({ size = 4, delayMs }: Setting = {}) {
     const each = <T>(value: T): T[] => Array.from({ length: size }, () => value)
-    const namers: number[] = []
+    const warnings: string[] = []
     const disks = each({ latencyMs: { min: 1, max: 3 } })
     super({
       founders: size,
@@ -32,12 +32,13 @@ class WatchedGroup extends Group {
         logger: createLogger({
           isOn: (level) => level === 'warn',
           write: ({ message, fields }) => {
-            if (message.includes('passed over') && fields['index'] !== undefined) namers.push(machine)
+            if (message.includes('passed over'))
+              warnings.push(`${machine} names ${String(fields['index'])}`)
           },
         }),
       }),
     })
-    this.namers = namers
+    this.warnings = warnings
     this.led = each(0)
     this.cluster.network.setFaults({ ...HEALTHY_LINKS, delayMs: { min: 0, max: 1 } })
     const proposers = new Map<string, number>()
@@ -78,15 +79,27 @@ class WatchedGroup extends Group {
 
 type Fault = (group: WatchedGroup) => void
 
-const slowDisk = (ms: number): Fault => (group) => group.cluster.disk(ODD).slowDown(ms)
-const lateProposals = (ms: number): Fault => (group) => group.delay(({ kind }) => (kind === 'proposal' ? ms : 0))
-const lateMessages = (ms: number): Fault => ({ cluster }) => cluster.network.hold(({ from }) => (from === ODD ? ms : 0))
-const passing: Fault = ({ cluster }) => cluster.network.drop(({ to, message }) => to === ODD && kindOf(message) === 'value')
-const justInTime = (proposalMs: number, voteMs: number): Fault => (group) =>
-  group.delay(({ kind }, to, leader) => {
-    if (leader !== ODD || kind === 'viewChange') return 0
-    return to === 0 ? NEVER_MS : kind === 'proposal' ? proposalMs : voteMs
-  })
+const slowDisk =
+  (ms: number): Fault =>
+  (group) =>
+    group.cluster.disk(ODD).slowDown(ms)
+const lateProposals =
+  (ms: number): Fault =>
+  (group) =>
+    group.delay(({ kind }) => (kind === 'proposal' ? ms : 0))
+const lateMessages =
+  (ms: number): Fault =>
+  ({ cluster }) =>
+    cluster.network.hold(({ from }) => (from === ODD ? ms : 0))
+const passing: Fault = ({ cluster }) =>
+  cluster.network.drop(({ to, message }) => to === ODD && kindOf(message) === 'value')
+const justInTime =
+  (proposalMs: number, voteMs: number): Fault =>
+  (group) =>
+    group.delay(({ kind }, to, leader) => {
+      if (leader !== ODD || kind === 'viewChange') return 0
+      return to === 0 ? NEVER_MS : kind === 'proposal' ? proposalMs : voteMs
+    })
 
 async function compare(fault: Fault, setting: Setting = {}, pauseMs = 0) {
   const [slow, dead] = [new WatchedGroup(setting), new WatchedGroup(setting)]
@@ -111,7 +124,7 @@ describe('a slow leader', () => {
   ])('is passed over and named once if it %s, and leads again afterwards', async (_, fault) => {
     const { slow, ratio } = await compare(fault)
     expect(ratio).toBeLessThan(1.5)
-    expect(slow.namers.toSorted((a, b) => a - b)).toEqual([0, 1, 2])
+    expect(slow.warnings.toSorted()).toEqual(['0 names 3', '1 names 3', '2 names 3'])
     slow.cluster.disk(ODD).slowDown(0)
     slow.cluster.network.hold(() => 0)
     slow.cluster.network.drop(() => false)
@@ -141,30 +154,50 @@ describe('a slow leader', () => {
 describe('a quick leader', () => {
   const isVote = ({ kind }: Packet): boolean => kind === 'sign' || kind === 'commit'
   const attacks = (victim: number): readonly (readonly [string, Fault])[] => [
-    [`delays its votes in the turns of ${victim}`, (group) => group.delay((one, _, leader) => (isVote(one) && leader === victim ? 2000 : 0))],
-    [`delays its votes to ${victim}`, (group) => group.delay((one, to) => (isVote(one) && to === victim ? 2000 : 0))],
-    [`delays its proposals to ${victim}`, (group) => group.delay(({ kind }, to) => (kind === 'proposal' && to === victim ? 300 : 0))],
-    [`sends nothing to ${victim}`, (group) => group.delay((_, to) => (to === victim ? NEVER_MS : 0))],
-    [`keeps its proposals from ${victim}, and its commit votes from the next`, (group) =>
-      group.delay(({ kind }, to) => (to === (kind === 'commit' ? (victim + 1) % ODD : victim) ? NEVER_MS : 0))],
+    [
+      `delays its votes in the turns of ${victim}`,
+      (group) => group.delay((one, _, leader) => (isVote(one) && leader === victim ? 2000 : 0)),
+    ],
+    [
+      `delays its votes to ${victim}`,
+      (group) => group.delay((one, to) => (isVote(one) && to === victim ? 2000 : 0)),
+    ],
+    [
+      `delays its proposals to ${victim}`,
+      (group) => group.delay(({ kind }, to) => (kind === 'proposal' && to === victim ? 300 : 0)),
+    ],
+    [
+      `sends nothing to ${victim}`,
+      (group) => group.delay((_, to) => (to === victim ? NEVER_MS : 0)),
+    ],
+    [
+      `keeps its proposals from ${victim}, and its commit votes from the next`,
+      (group) =>
+        group.delay(({ kind }, to) =>
+          to === (kind === 'commit' ? (victim + 1) % ODD : victim) ? NEVER_MS : 0,
+        ),
+    ],
   ]
 
-  it.each([0, 1, 2].flatMap(attacks))('keeps its turns beside a member that %s', async (_, attack) => {
-    const group = new WatchedGroup()
-    await group.meanMs(1)
-    attack(group)
-    await group.meanMs(12)
-    await group.meanMs(3)
-    expect(group.led.slice(0, ODD).every((blocks) => blocks >= 3)).toBe(true)
-    expect(group.namers).toEqual([])
-  })
+  it.each([0, 1, 2].flatMap(attacks))(
+    'keeps its turns beside a member that %s',
+    async (_, attack) => {
+      const group = new WatchedGroup()
+      await group.meanMs(1)
+      attack(group)
+      await group.meanMs(12)
+      await group.meanMs(3)
+      expect(group.warnings.filter((one) => !one.endsWith('names 3'))).toEqual([])
+      expect(Math.min(...group.led.slice(0, ODD)), group.led.join()).toBeGreaterThanOrEqual(3)
+    },
+  )
 
   it.each([[[75, 75, 75, 75]], [[0, 0, 100, 100]], [[5, 15, 30, 60]]])(
     'keeps its turns at distances of %j ms',
     async (delayMs) => {
       const group = new WatchedGroup({ delayMs })
       await group.meanMs(12)
-      expect([group.namers, group.led]).toEqual([[], [12, 12, 12, 12]])
+      expect([group.warnings, group.led]).toEqual([[], [12, 12, 12, 12]])
     },
   )
 
@@ -172,7 +205,7 @@ describe('a quick leader', () => {
     const group = new WatchedGroup()
     group.cluster.network.hold(({ from, to }) => (from % 2 === to % 2 ? 0 : 150))
     await group.meanMs(12)
-    expect([group.namers, group.led]).toEqual([[], [12, 12, 12, 12]])
+    expect([group.warnings, group.led]).toEqual([[], [12, 12, 12, 12]])
   })
 
   it('keeps its turns if it gets all large blocks', async () => {
@@ -182,6 +215,6 @@ describe('a quick leader', () => {
       await group.outcome(group.machine(1).orderer.order(new Uint8Array(500_000).fill(round)))
       await group.order(1, 3)
     }
-    expect(group.namers).toEqual([])
+    expect(group.warnings).toEqual([])
   })
 })
