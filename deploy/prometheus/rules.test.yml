@@ -239,6 +239,28 @@ tests:
               summary: A sealer does not vote, so the group can lose one fewer. Its operator should read its log.
   - interval: 30s
     input_series:
+      - { series: 'bcos_sealer_slow', values: _x20 1+0x30 }
+    alert_rule_test:
+      - { alertname: BcosSealerSlow, eval_time: 12m }
+      - alertname: BcosSealerSlow
+        eval_time: 20m
+        exp_alerts:
+          - exp_labels: { severity: warning }
+            exp_annotations:
+              summary: A sealer is passed over as leader. Its operator should check its disk, load and links.
+  - interval: 30s
+    input_series:
+      - { series: 'bcos_defective_transaction_age_seconds', values: 10+30x50 }
+    alert_rule_test:
+      - { alertname: BcosTransactionDefective, eval_time: 20m }
+      - alertname: BcosTransactionDefective
+        eval_time: 1m
+        exp_alerts:
+          - exp_labels: { severity: warning }
+            exp_annotations:
+              summary: The sealers cannot agree on a transaction. bcos-ts doctor names it, its contract and the remedy.
+  - interval: 30s
+    input_series:
       - { series: 'bcos_token_up', values: 1+0x20 0+0x30 }
     alert_rule_test:
       - { alertname: BcosTokenDown, eval_time: 10m30s }

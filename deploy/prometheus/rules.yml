@@ -130,6 +130,17 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: A sealer does not vote, so the group can lose one fewer. Its operator should read its log.
+      - alert: BcosSealerSlow
+        expr: bcos_sealer_slow > 0
+        for: 5m
+        labels: { severity: warning }
+        annotations:
+          summary: A sealer is passed over as leader. Its operator should check its disk, load and links.
+      - alert: BcosTransactionDefective
+        expr: bcos_defective_transaction_age_seconds < 900
+        labels: { severity: warning }
+        annotations:
+          summary: The sealers cannot agree on a transaction. bcos-ts doctor names it, its contract and the remedy.
       - alert: BcosTokenDown
         expr: bcos_token_up == 0
         for: 1m

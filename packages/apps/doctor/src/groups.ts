@@ -16,6 +16,7 @@ import type { Stall } from '@bcos-ts/protocol/internal/ports'
 import { forwardedSealers } from '@bcos-ts/provision/internal/organisation'
 import { checkContractVersions } from './contract-versions.ts'
 import { failed, type Finding, ok, skipped, type Text, warning, wrong } from './finding.ts'
+import { checkFaults } from './group-faults.ts'
 import { say } from './messages.ts'
 import { type Ask, listOf, numberOf, type RunningNodeView, textOf } from './node-rpc.ts'
 
@@ -116,6 +117,7 @@ async function checkGroup(
     checkQuorum(name('Sealers'), { members, consensusType, forwarded, nameOf }, running),
     await checkHeight(name('Height'), { groupId, ask }, timers),
     ...(await checkContractVersions(groupId, running, nameOf, members.sealers)),
+    ...(await checkFaults(groupId, ask, nameOf)),
     await checkClock(name('Clock'), { groupId, ask }, clock),
     (await checkStall(name('Progress'), groupId, running)) ??
       (await checkConsensus(

@@ -168,6 +168,23 @@ const TEXTS = {
     'Run bcos-ts doctor on the other sealers. Lost votes, slow links, slow disks and wrong clocks make leaders fail.',
   stallLeader: 'no block for {seconds} s while transactions wait: the leader makes no block',
   stallLeaderRemedy: 'Read the log of the leader. If you restart it, another sealer leads.',
+  groupDropped: 'group {group}: dropped transaction',
+  groupSetAside: 'group {group}: transaction set aside',
+  defectResults:
+    'sealers got different results for {hash}, a call of {selector} at {contract}, {minutes} min ago',
+  defectResultsRemedy:
+    'Correct the native contract: it must not use the clock, randomness or a variable outside of its state. All nodes need the same version.',
+  defectException: '{hash}, a call of {selector} at {contract}, threw an error {minutes} min ago',
+  defectExceptionRemedy:
+    'Search the log for "A defective transaction is set aside", and correct the contract. After a stack overflow, limit its recursion.',
+  defectTimeout:
+    '{hash}, a call of {selector} at {contract}, did not end in time {minutes} min ago',
+  defectTimeoutRemedy:
+    'Split the work into several transactions, or raise the system parameter consensus_timeout.',
+  groupSlowSealer: 'group {group}: slow sealer',
+  sealerSlow: '{sealer} is much slower than the others, and is passed over as leader',
+  sealerSlowRemedy:
+    'Its operator should check its disk, its load and its links. It leads again when it has recovered.',
   stallSealers:
     'no block for {seconds} s while transactions wait: the sealers make no block, or lack these transactions',
   stallSealersRemedy: 'Run bcos-ts doctor on a sealer.',

@@ -4,11 +4,10 @@
  */
 import { recordOf } from '@bcos-ts/common/internal'
 import { fieldsOf, tableOf, type Terminal } from '@bcos-ts/shell/internal'
+import type { Finding } from './finding.ts'
 import { listOf, numberOf, textOf } from './node-rpc.ts'
 
 const ID_DIGITS = 8
-const SLOW =
-  'is passed over as leader until it has recovered; check its disk, its load and its links'
 
 /** The answer of `getConsensusProgress` as text: one summary sentence, then details. */
 export function progressText(terminal: Terminal, answer: unknown): string {
@@ -30,20 +29,20 @@ export function progressText(terminal: Terminal, answer: unknown): string {
     ['transactions that wait', text('pendingTransactions')],
     ['view timeout', seconds(progress['patienceMs'])],
   ]
-  const sealers = listOf(progress['sealers']).map(recordOf)
-  const slow = sealers.filter(({ isPassedOver }) => isPassedOver === true)
-  const rows = sealers.map(sealerRow)
+  const rows = listOf(progress['sealers']).map((one) => sealerRow(recordOf(one)))
   const head = ['sealer', 'session', 'heard', 'sign', 'commit', 'view', 'asks for']
   return [
     `${terminal.colors.bold('Missing:')} ${text('missing')}`,
-    ...slow.map(
-      (sealer) => `${terminal.colors.bold('Slow:')} node ${short(sealer['nodeId'])} ${SLOW}`,
-    ),
     '',
     fieldsOf(terminal, fields),
     '',
     tableOf(terminal, head, rows),
   ].join('\n')
+}
+
+/** A finding of `checkFaults` as one paragraph. */
+export function faultText(terminal: Terminal, { check, detail, remedy }: Finding): string {
+  return `${terminal.colors.bold(`${check}:`)} ${detail}. ${remedy}`
 }
 
 function sealerRow(sealer: Readonly<Record<string, unknown>>): string[] {

@@ -50,7 +50,10 @@ describe.each(SEEDS)('a Raft group, seed %i,', (seed) => {
   it('goes on after a sealer has sent extreme numbers and crashed', async () => {
     const { group, sent, prng } = await recordedGroup(seed)
     const faulty = prng.below(3)
-    const own = sent.filter(({ from, message }) => from === faulty && message.protocolId === RAFT && !sidePacketOf(message.payload))
+    const own = sent.filter(
+      ({ from, message }) =>
+        from === faulty && message.protocolId === RAFT && !sidePacketOf(message.payload),
+    )
     for (const { to, message } of prng.shuffled(own).slice(0, 40)) {
       const field = prng.pick(['term', 'term', 'height', 'beat', 'acceptedTerm', 'blockNumber'])
       const value = prng.shuffled(EDGES)[0]

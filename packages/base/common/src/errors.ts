@@ -62,3 +62,9 @@ export function assert(condition: boolean, message: string): asserts condition {
 export function unreachable(value: never): never {
   throw new InvariantViolation(`unreachable case: ${JSON.stringify(value)}`)
 }
+
+/** Whether an error, or one of its causes, is a stack overflow. Only the message of that `RangeError` tells. */
+export function isStackOverflow(error: unknown): boolean {
+  if (error instanceof RangeError && error.message.includes('call stack')) return true
+  return error instanceof Error && isStackOverflow(error.cause)
+}

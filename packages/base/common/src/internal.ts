@@ -35,7 +35,7 @@ export {
   saysYes,
 } from './callbacks.ts'
 export { ACCEPT_LIMITS_DEFAULT, AcceptGate, type AcceptLimits } from './accept-gate.ts'
-export { InvariantViolation, messageOf, unreachable } from './errors.ts'
+export { InvariantViolation, isStackOverflow, messageOf, unreachable } from './errors.ts'
 export { readyOf, whenLoaded } from './loading.ts'
 export {
   bareHex,

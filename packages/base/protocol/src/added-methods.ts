@@ -68,6 +68,26 @@ export const getConsensusProgress = {
   mayBeNull: true,
 } as const
 
+/** The defective transactions and the slow sealers that the node knows of. */
+export const getGroupFaults = {
+  name: 'getGroupFaults',
+  params: [],
+  result: {
+    defectiveTransactions: [
+      {
+        hash: 'string',
+        sender: 'string',
+        'contract?': 'string',
+        selector: 'string',
+        defect: 'string',
+        isDropped: 'boolean',
+        agoMs: 'number',
+      },
+    ],
+    slowSealers: [{ nodeId: 'string', cause: 'string' }],
+  },
+} as const
+
 /** The report on a block that has another result on this node. */
 export const getExecutionDifference = {
   name: 'getExecutionDifference',

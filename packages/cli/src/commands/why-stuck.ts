@@ -1,6 +1,14 @@
 import { join } from 'node:path'
 import { recordOf } from '@bcos-ts/common/internal'
-import { type Ask, listOf, numberOf, progressText, viewRunningNode } from '@bcos-ts/doctor/internal'
+import {
+  type Ask,
+  checkFaults,
+  faultText,
+  listOf,
+  numberOf,
+  progressText,
+  viewRunningNode,
+} from '@bcos-ts/doctor/internal'
 import { readNodeFiles } from '@bcos-ts/node'
 import { nodeFolderOf } from '@bcos-ts/provision/organisation'
 import { ProbeFailedError, UsageError } from '@bcos-ts/shell/internal'
@@ -31,14 +39,26 @@ export function addWhyStuck({ program, terminal }: CommandContext): void {
       const isChosen = command.getOptionValueSource('group') !== 'default'
       const others = isChosen ? [] : await waitingGroups(running.ask, groupId)
       const all = [...(result === undefined || result === null ? [] : [result]), ...others]
-      if (all.length === 0) throw new ProbeFailedError(refusal(groupId, code))
-      terminal.print(all.map((one) => progressText(terminal, one)).join('\n\n'))
+      const ids = isChosen ? [groupId] : await groupsOf(running.ask)
+      const faults = await Promise.all(
+        ids.map((id) => checkFaults(id, running.ask, (node) => node)),
+      )
+      const texts = [
+        ...all.map((one) => progressText(terminal, one)),
+        ...faults.flat().map((one) => faultText(terminal, one)),
+      ]
+      if (texts.length === 0) throw new ProbeFailedError(refusal(groupId, code))
+      terminal.print(texts.join('\n\n'))
     })
 }
 
-/** The progress of the other groups of a node in which transactions wait or a sealer is slow or not connected. */
+async function groupsOf(ask: Ask): Promise<readonly number[]> {
+  return listOf((await ask('getGroupList')).result).flatMap((id) => numberOf(id) ?? [])
+}
+
+/** The progress of the other groups of a node in which transactions wait or a sealer is not connected. */
 async function waitingGroups(ask: Ask, shown: number): Promise<readonly unknown[]> {
-  const ids = listOf((await ask('getGroupList')).result).filter((id) => id !== shown)
+  const ids = (await groupsOf(ask)).filter((id) => id !== shown)
   const answers = await Promise.all(ids.map((id) => ask('getConsensusProgress', [id])))
   return answers
     .map(({ result }) => recordOf(result))
@@ -47,10 +67,7 @@ async function waitingGroups(ask: Ask, shown: number): Promise<readonly unknown[
         (numberOf(pendingTransactions) ?? 0) > 0 ||
         listOf(sealers)
           .map(recordOf)
-          .some(
-            ({ isSelf, isConnected, isPassedOver }) =>
-              isPassedOver === true || (isSelf !== true && isConnected !== true),
-          ),
+          .some(({ isSelf, isConnected }) => isSelf !== true && isConnected !== true),
     )
 }
 

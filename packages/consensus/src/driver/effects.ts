@@ -246,8 +246,8 @@ export class Effects {
     return undefined
   }
 
-  async #persist(effect: Effect<'persist'>): Promise<undefined> {
-    const { host } = this.#init
+  async #persist(effect: Effect<'persist'>): Promise<PbftEvent> {
+    const { host, clock } = this.#init
     this.#sequence++
     const { votes } = effect
     // After a restart this node refuses earlier views, so it must be able to bring the others to its own.
@@ -259,6 +259,7 @@ export class Effects {
     } catch (error) {
       throw new HostFailedError('persisting a vote', effect.votes.height, error)
     }
+    return { type: 'stored', nowMs: clock.nowMs() }
   }
 
   #sendCommit(effect: Effect<'sendCommit'>, state: PbftState): undefined {
@@ -329,6 +330,7 @@ export class Effects {
     const { sealer, logger } = this.#init
     if (this.#isTimeoutReportDue()) reportTimeout(logger, state, effect.toView)
     // Votes for different results say nothing about the size of the block.
-    if (effect.txCount !== undefined && differingVotes(state).length === 0) sealer.onTimeout(effect.txCount)
+    if (effect.txCount !== undefined && differingVotes(state).length === 0)
+      sealer.onTimeout(effect.txCount)
   }
 }

@@ -2,28 +2,33 @@
  * The events from which the protocol judges the pace of leaders.
  * @module
  */
+import type { Clock } from '@bcos-ts/common'
 import { decodeBody, decodeEnvelope } from '../pbft/codec.ts'
 import { PacketId } from '../pbft/messages.ts'
 import type { PbftEvent, PbftState } from '../pbft/state.ts'
 import { SUSTAINED_MS } from '../sealer/pace.ts'
 import { EMPTY_BLOCK_INTERVAL_MS } from '../sealer/policy.ts'
-import type { PbftOptions } from './host.ts'
+import type { PbftHost, PbftOptions } from './host.ts'
 import type { Reading } from './incoming.ts'
 
 interface PoolView {
-  readonly pending: number
+  readonly pool: PbftHost['pool']
   readonly txCountLimit: number
   readonly options: PbftOptions
-  readonly nowMs: number
+  readonly clock: Clock
 }
 
 /** The event that tells the protocol of a change in the pool, or `undefined` if it knows enough. */
 export function poolEvent(state: PbftState, view: PoolView): PbftEvent | undefined {
-  const { pending, txCountLimit, options, nowMs } = view
+  const { pool, txCountLimit, options, clock } = view
+  // No leader is late for a transaction that is set aside.
+  const pending = pool.suspects?.holdsAll(pool.size()) === true ? 0 : pool.size()
   const mostMs = options.isPaceAutomatic === true ? SUSTAINED_MS : EMPTY_BLOCK_INTERVAL_MS
   const partlyFilledMs = Math.min(options.minBlockGenerationMs, mostMs)
   const collectMs = pending === 0 ? undefined : pending < txCountLimit ? partlyFilledMs : 0
-  return collectMs === state.collectMs ? undefined : { type: 'pool', collectMs, nowMs }
+  return collectMs === state.collectMs
+    ? undefined
+    : { type: 'pool', collectMs, nowMs: clock.nowMs() }
 }
 
 interface Delivery {

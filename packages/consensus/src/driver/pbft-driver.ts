@@ -25,12 +25,13 @@ import { PBFT_DEFAULTS, type PbftHost, type PbftOptions } from './host.ts'
 import { Inbox, type Incoming } from './inbox.ts'
 import { readPacket } from './incoming.ts'
 import { Outgoing } from './outgoing.ts'
+import { lateEvent, poolEvent } from './pace-events.ts'
 import { progressOf } from './progress.ts'
 import { cppSealerReporter, reportAccepted, reportCommit, reportDropped } from './report.ts'
 import { assembleParts, beginHeight, releaseEarlyVotes, type Running } from './running.ts'
 import type { Sealing } from './sealing.ts'
 import type { BuiltInEngine, Standing } from './standing.ts'
-import { noteActivity, statusOf } from './status.ts'
+import { defectsOf, noteActivity, statusOf } from './status.ts'
 import { SyncView } from './sync-view.ts'
 import { answerRequest } from './transactions.ts'
 import type { PbftVariant, Spreading } from './variant.ts'
@@ -168,7 +169,9 @@ export class PbftDriver implements BuiltInEngine {
           this.#haveArrived = true
           this.#loop.wake()
         }
-        if (this.#running !== undefined && sealer.isWorthTrying(this.#running.state)) this.#tick()
+        const running = this.#running
+        if (running === undefined) return
+        if (sealer.isWorthTrying(running.state) || this.#poolEvent(running)) this.#tick()
       }),
     ]
     const ofHeight = { faulty: new Set<number>(), earlyVotes: new Map<string, Incoming>() }
@@ -189,7 +192,7 @@ export class PbftDriver implements BuiltInEngine {
 
   status(): ConsensusStatus {
     const state = this.#running?.state ?? stateAtRest(this.#host)
-    return statusOf(state, this.#host.self, this.#attendance)
+    return { ...statusOf(state, this.#host.self, this.#attendance), ...defectsOf(this.#host.pool) }
   }
 
   standing(): Standing | undefined {
@@ -302,6 +305,8 @@ export class PbftDriver implements BuiltInEngine {
 
   async #onTick(running: Running): Promise<void> {
     if (this.#sync.isHalted()) return
+    const pooled = this.#poolEvent(running)
+    if (pooled !== undefined) await this.#submit(running, pooled)
     const nowMs = this.#clock.nowMs()
     if (nowMs >= deadlineMs(running.state)) await this.#submit(running, { type: 'timer', nowMs })
     const sealing = this.#trySeal(running)
@@ -317,6 +322,11 @@ export class PbftDriver implements BuiltInEngine {
       proposal,
       nowMs: this.#clock.nowMs(),
     })
+  }
+
+  #poolEvent({ state, txCountLimit }: Running): PbftEvent | undefined {
+    const { pool } = this.#host
+    return poolEvent(state, { pool, txCountLimit, options: this.#options, clock: this.#clock })
   }
 
   #trySeal(running: Running): Sealing {
@@ -372,8 +382,9 @@ export class PbftDriver implements BuiltInEngine {
     if ('reason' in reading) {
       const isNewFault = !wasFaulty && running.faulty.has(index)
       reportDropped(this.#logger, { reason: reading.reason, from, isNewFault })
-      if (reading.isNear === true && running.state.hanging.has(index))
-        await this.#submit(running, { type: 'late', index, nowMs: this.#clock.nowMs() })
+      const delivery = { payload: message.payload, index, nowMs: this.#clock.nowMs() }
+      const late = lateEvent(running.state, reading, delivery)
+      if (late !== undefined) await this.#submit(running, late)
       return
     }
     if ('earlyKey' in reading) return void running.earlyVotes.set(reading.earlyKey, incoming)

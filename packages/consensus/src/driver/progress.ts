@@ -6,7 +6,6 @@ import type { NodeId } from '@bcos-ts/protocol'
 import type { ConsensusProgress, SealerProgress } from '@bcos-ts/protocol/internal/ports'
 import { isSealer, NOT_A_SEALER } from '../committee.ts'
 import type { VoteKind } from '../pbft/messages.ts'
-import { isPassedOver } from '../pbft/slow-leaders.ts'
 import { consensusHeight, type PbftState } from '../pbft/state.ts'
 import { isQuorumReachable, viewDeadlineMs } from '../pbft/timing.ts'
 import { currentLeader } from '../pbft/view-change.ts'
@@ -79,7 +78,6 @@ function sealerProgress(state: PbftState, index: number, nowMs: number): SealerP
     hasCommitted: hasCast('commit'),
     view: isSelf ? state.view : peerViews.get(index),
     asksForView: change?.height === head.number ? change.view : undefined,
-    isPassedOver: isPassedOver(state, index),
   }
 }
 

@@ -2,7 +2,9 @@ import type { NodeId } from '@bcos-ts/protocol'
 import type { ConsensusStatus } from '@bcos-ts/protocol/ports'
 import type { Attendance } from '../attendance.ts'
 import { isSealer, NOT_A_SEALER } from '../committee.ts'
+import { isPassedOver } from '../pbft/slow-leaders.ts'
 import { consensusHeight, type PbftState } from '../pbft/state.ts'
+import type { PbftHost } from './host.ts'
 import type { Reading } from './incoming.ts'
 
 /** The answer of `getConsensusStatus` for a state (protocol/json-rpc §9). */
@@ -18,6 +20,7 @@ export function statusOf(
   const known = new Map(peerViews)
   if (self !== NOT_A_SEALER) known.set(self, view)
   const expected = isSealer(committee) ? committee.working : []
+  const slow = sealers.filter((_, place) => isPassedOver(state, place))
   return {
     nodeCount: sealers.length,
     index: index < 0 ? NOT_A_SEALER : index,
@@ -30,10 +33,19 @@ export function statusOf(
     viewTimeouts,
     sealers,
     silentSeconds: attendance.silenceOf(expected.map((place) => sealers[place]!)),
+    ...(slow.length > 0 && { slowSealers: Object.fromEntries(slow.map((id) => [id, 'late'])) }),
     views: [...known]
       .toSorted(([a], [b]) => a - b)
       .map(([place, seen]) => ({ nodeId: sealers[place] ?? '', view: seen })),
   }
+}
+
+/** The part of an engine's status that names defective transactions. */
+export function defectsOf({
+  suspects,
+}: PbftHost['pool']): Pick<ConsensusStatus, 'defectiveTransactions'> {
+  const defectiveTransactions = suspects?.defective() ?? []
+  return defectiveTransactions.length > 0 ? { defectiveTransactions } : {}
 }
 
 /** Notes a vote or a change of the view for its author, also when it has come too late. */

@@ -3,8 +3,8 @@
  * @module
  */
 import { isSealer, leaderOf } from '../committee.ts'
-import { isSplit } from './split-votes.ts'
 import { passOverDeadlineMs } from './slow-leaders.ts'
+import { isSplit } from './split-votes.ts'
 import type { PbftState } from './state.ts'
 import { waitedUpMs } from './turn.ts'
 

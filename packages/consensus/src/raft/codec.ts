@@ -39,7 +39,8 @@ export function encodeRaftMessage(message: RaftMessage): Uint8Array {
   const hasSequences =
     sequences !== undefined && common.length + own.length === SEQUENCES_AT[message.type]
   const added = hasSequences ? [encodeBytes(sequences)] : []
-  if (hasSequences && 'readsPreviews' in message && message.readsPreviews) added.push(encodeLow32(1))
+  if (hasSequences && 'readsPreviews' in message && message.readsPreviews)
+    added.push(encodeLow32(1))
   const record = wrap(...common, ...own, ...added)
   return concatBytes(encodeInteger(RaftMessageType[message.type]), encodeBytes(record))
 }

@@ -101,7 +101,10 @@ export class Previews {
       if (proposal === undefined || host.chain.head().number !== state.head.number) return
       this.#previewed = proposal
       const executed = sealer.executePreview(proposal)
-      const result = { proposal: proposal.hash, executed: executed ? toHex(executed.hash) : NO_HASH }
+      const result = {
+        proposal: proposal.hash,
+        executed: executed ? toHex(executed.hash) : NO_HASH,
+      }
       return sender.post([from], () => encodePreviewMessage({ type: 'result', ...result }))
     }
     if (this.#comparison?.proposal.hash === message.proposal)
@@ -126,7 +129,8 @@ export class Previews {
   /** Whether the results can be compared. That needs a pool that keeps suspects apart, and no connected follower that ignores previews. */
   #isPossible(state: RaftState): boolean {
     const { pool, network } = this.#init.host
-    const isDeaf = (id: NodeId): boolean => this.#readers.get(id) === false && network.isConnected(id)
+    const isDeaf = (id: NodeId): boolean =>
+      this.#readers.get(id) === false && network.isConnected(id)
     return pool.suspects !== undefined && state.quorum > 1 && !othersOf(state).some(isDeaf)
   }
 
@@ -170,7 +174,9 @@ export class Previews {
     const isAgreed = agreeing.get(own!)!.length >= state.quorum || !this.#isPossible(state)
     const isOpen =
       endsAtMs === Infinity ||
-      (clock.nowMs() < endsAtMs && largest < state.quorum && largest + awaited.length >= state.quorum)
+      (clock.nowMs() < endsAtMs &&
+        largest < state.quorum &&
+        largest + awaited.length >= state.quorum)
     if (!isAgreed && isOpen) return { untilMs: endsAtMs }
     this.#comparison = undefined
     if (isAgreed) {

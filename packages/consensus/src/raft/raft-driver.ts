@@ -1,6 +1,7 @@
 import { type Clock, isBcosError, type Logger, SteadyClock, toHex } from '@bcos-ts/common/internal'
 import type { Block, NodeId } from '@bcos-ts/protocol'
 import type {
+  ConsensusStatus,
   SyncedBlockCheck,
   SyncedBlockEvidence,
   SyncedBlockVerdict,
@@ -11,6 +12,7 @@ import { viewChain } from '../driver/chain-view.ts'
 import { Inbox, type Incoming } from '../driver/inbox.ts'
 import { shortHash } from '../driver/report.ts'
 import type { BuiltInEngine, Standing } from '../driver/standing.ts'
+import { defectsOf } from '../driver/status.ts'
 import { SyncView } from '../driver/sync-view.ts'
 import { WorkLoop } from '../driver/work-loop.ts'
 import { HostFailedError } from '../errors.ts'
@@ -30,7 +32,7 @@ import { withoutImpossibleTerm } from './record.ts'
 import { RaftSealer } from './sealer.ts'
 import { othersOf, PACKET_TYPE, RaftSender } from './sender.ts'
 import type { Chance, DurableRaft, RaftEffect, RaftEvent, RaftState } from './state.ts'
-import { type RaftStatus, raftStatusOf, standingOf } from './status.ts'
+import { raftStatusOf, standingOf } from './status.ts'
 import { raftStep, startRaft } from './step.ts'
 import { raftDeadlineMs } from './timing.ts'
 import { VoteWriter } from './vote-writer.ts'
@@ -168,12 +170,13 @@ export class RaftDriver implements BuiltInEngine {
     await this.#loop.stop()
   }
 
-  status(): RaftStatus {
+  status(): ConsensusStatus {
     const slowSealers = this.#state && this.#pace.slowSealers(this.#state)
     return {
       ...raftStatusOf(this.#state ?? viewChain(this.#host), this.#attendance),
       ...(this.#abstention && { votesAfterBlock: this.#abstention.lastBlock }),
       ...(slowSealers && { slowSealers }),
+      ...defectsOf(this.#host.pool),
     }
   }
 

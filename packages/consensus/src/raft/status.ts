@@ -1,15 +1,8 @@
-import type { NodeId } from '@bcos-ts/protocol'
 import type { ConsensusStatus } from '@bcos-ts/protocol/ports'
 import type { Attendance } from '../attendance.ts'
 import { NOT_A_SEALER } from '../committee.ts'
 import type { Standing } from '../driver/standing.ts'
-import type { SlowCause } from './pace-messages.ts'
 import type { RaftState } from './state.ts'
-
-export interface RaftStatus extends ConsensusStatus {
-  /** The sealers that leave the lead to quicker ones, each with its cause. It is absent while there are none. */
-  readonly slowSealers?: Readonly<Record<NodeId, SlowCause>>
-}
 
 /** The answer of `getConsensusStatus`. An engine that does not run knows no leader. */
 export function raftStatusOf(

@@ -19,7 +19,10 @@ export interface Refusal {
 
 export interface WorkLimitParts {
   readonly executor: Pick<BlockExecutor, 'execute'>
-  readonly pool: Pick<TxPool, 'dropForWork' | 'budget' | 'suspects' | 'hasCppMembers' | 'disputedHazards'>
+  readonly pool: Pick<
+    TxPool,
+    'dropForWork' | 'budget' | 'suspects' | 'hasCppMembers' | 'disputedHazards'
+  >
 }
 
 /** Executes a block that no quorum has signed. A transaction that needs too much work, or is unsafe, leaves the pool. One that throws or does not end becomes a suspect. */

@@ -6,6 +6,7 @@
 import {
   INTERRUPTED,
   isBcosError,
+  isStackOverflow,
   runInterruptibly,
   runningClock,
 } from '@bcos-ts/common/internal'
@@ -111,9 +112,4 @@ function exceptionIn(error: unknown): { readonly thrown: unknown } | undefined {
   if (error.code.startsWith('STORAGE_'))
     return isStackOverflow(error.cause) ? { thrown: error.cause } : undefined
   return error.code.startsWith('EXECUTOR_') ? undefined : { thrown: error }
-}
-
-function isStackOverflow(error: unknown): boolean {
-  if (error instanceof RangeError) return error.message.includes('call stack')
-  return error instanceof Error && isStackOverflow(error.cause)
 }

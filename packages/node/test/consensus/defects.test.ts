@@ -1,5 +1,7 @@
 // @module-tag system
 /** Whole nodes find and drop the transactions on which they cannot agree, and commit all others. */
+import { join } from 'node:path'
+import { damageOfGroup } from '@bcos-ts/chain-data/internal'
 import { concatBytes, toHex } from '@bcos-ts/common'
 import { until } from '@bcos-ts/common/internal/testing'
 import { Cluster, suites } from '@bcos-ts/fixtures/node/cluster'
@@ -59,16 +61,28 @@ describe.each(['pbft', 'raft'])('sealers of %s', (engine) => {
     const { cluster, send, expectAllInStep } = await start(engine)
     const before = [1, 2, 3].map((account) => send(account, 'count()'))
     const stamp = send(3, 'stamp()')
-    const deep = send(4, 'recurse(uint256)', 1_000_000n)
+    const deep = send(4, 'readRecursively()')
     const after = [3, 4, 5].map((account) => send(account, 'count()'))
     const shallow = send(6, 'recurse(uint256)', 10n)
     for (const { outcome } of [...before, ...after, shallow]) expect(await outcome).toBe('mined')
     expect(await stamp.outcome).toMatch(DIFFERS)
     expect(await deep.outcome).toMatch(/^TransactionDefective: .* stack overflow/)
+    for (const { folder } of cluster.nodes)
+      expect(damageOfGroup(join(folder, 'data/group1'))).toEqual([])
     await expectAllInStep()
-    await expect(cluster.nodes[0]!.result('getTransactionReceipt', 1, `0x${stamp.hash}`)).rejects.toThrow(
-      'TransactionDefective',
-    )
+    const named = {
+      hash: `0x${stamp.hash}`,
+      sender: `0x${stamp.sender}`,
+      contract: `0x${DEFECTIVE}`,
+    }
+    expect(await cluster.nodes[0]!.result('getGroupFaults', 1)).toMatchObject({
+      defectiveTransactions: expect.arrayContaining([
+        expect.objectContaining({ ...named, defect: 'differentResults', isDropped: true }),
+      ]),
+    })
+    await expect(
+      cluster.nodes[0]!.result('getTransactionReceipt', 1, `0x${stamp.hash}`),
+    ).rejects.toThrow('TransactionDefective')
   })
 
   it('find a transaction that differs on half of them, and only after another one', async () => {
@@ -84,7 +98,9 @@ describe.each(['pbft', 'raft'])('sealers of %s', (engine) => {
     await cluster.nodes[3]!.stop()
     const stamp = send(1, 'stamp()')
     const isSetAside = (position: number): boolean =>
-      group(position).pool.suspects!.defective().some(({ hash }) => hash === stamp.hash)
+      group(position)
+        .pool.suspects!.defective()
+        .some(({ hash }) => hash === stamp.hash)
     await until('a sealer sets the transaction aside', () => [0, 1, 2].some(isSetAside))
     expect(await send(1, 'count()').outcome).toBe('mined')
     expect(group(0).pool.has(stamp.hash)).toBe(true)
@@ -92,12 +108,16 @@ describe.each(['pbft', 'raft'])('sealers of %s', (engine) => {
     expect(await stamp.outcome).toBe('mined')
   })
 
-  it('drop a transaction that does not end, and commit a slow one that does', { tags: 'long' }, async () => {
-    const { send, expectAllInStep } = await start(engine)
-    const [endless, count] = [send(1, 'loop()'), send(2, 'count()')]
-    expect(await count.outcome).toBe('mined')
-    expect(await endless.outcome).toMatch(/^TransactionDefective: .* consensus_timeout/)
-    expect(await send(3, 'wait(uint256)', 1400n).outcome).toBe('mined')
-    await expectAllInStep()
-  })
+  it(
+    'drop a transaction that does not end, and commit a slow one that does',
+    { tags: 'long' },
+    async () => {
+      const { send, expectAllInStep } = await start(engine)
+      const [endless, count] = [send(1, 'loop()'), send(2, 'count()')]
+      expect(await count.outcome).toBe('mined')
+      expect(await endless.outcome).toMatch(/^TransactionDefective: .* consensus_timeout/)
+      expect(await send(3, 'wait(uint256)', 1400n).outcome).toBe('mined')
+      await expectAllInStep()
+    },
+  )
 })

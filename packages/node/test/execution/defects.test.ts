@@ -39,19 +39,29 @@ describe('a proposed block', () => {
     ['readRecursively()', [], 'exception'],
     ['loop()', [], 'timeout'],
     ['hang()', [], 'timeout'],
-  ] as const)('ends at %s, and later blocks read the right rows', async (signature, numbers, hazard) => {
-    const chain = await open()
-    await chain.mine(...[1n, 2n, 3n].map((key) => chain.call('store(uint256,uint256)', key, 7n * key)))
-    const transactions = [chain.call(signature, ...numbers), chain.call('count()')]
-    // An exception must not depend on how soon a slow machine reaches it.
-    const options = { isWorkLimited: true, timeLimitMs: hazard === 'timeout' ? 20 : Infinity }
-    expect(() => chain.executor.execute(chain.proposal(...transactions), options)).toThrow(
-      expect.objectContaining({ code: 'EXECUTOR_UNSAFE_TRANSACTION', details: { index: 0, hazard } }),
-    )
-    await chain.mine(chain.call('store(uint256,uint256)', 2n, 5n))
-    const stored = [1n, 2n, 3n].map((key) => chain.executor.call(chain.request('load(uint256)', key)))
-    expect(stored.map(({ output }) => output.at(-1))).toEqual([7, 5, 21])
-  })
+  ] as const)(
+    'ends at %s, and later blocks read the right rows',
+    async (signature, numbers, hazard) => {
+      const chain = await open()
+      await chain.mine(
+        ...[1n, 2n, 3n].map((key) => chain.call('store(uint256,uint256)', key, 7n * key)),
+      )
+      const transactions = [chain.call(signature, ...numbers), chain.call('count()')]
+      // An exception must not depend on how soon a slow machine reaches it.
+      const options = { isWorkLimited: true, timeLimitMs: hazard === 'timeout' ? 20 : Infinity }
+      expect(() => chain.executor.execute(chain.proposal(...transactions), options)).toThrow(
+        expect.objectContaining({
+          code: 'EXECUTOR_UNSAFE_TRANSACTION',
+          details: { index: 0, hazard },
+        }),
+      )
+      await chain.mine(chain.call('store(uint256,uint256)', 2n, 5n))
+      const stored = [1n, 2n, 3n].map((key) =>
+        chain.executor.call(chain.request('load(uint256)', key)),
+      )
+      expect(stored.map(({ output }) => output.at(-1))).toEqual([7, 5, 21])
+    },
+  )
 
   it('names the position and the error of a transaction after others', async () => {
     const chain = await open()
@@ -75,7 +85,10 @@ describe('a proposed block', () => {
 describe('a call of a custom contract', () => {
   it('ends at the time limit although it checks no deadline', async () => {
     const chain = await open()
-    const calls = openCalls({ limitMs: 20 }, { ...chain, timers: systemTimers, logger: silentLogger })
+    const calls = openCalls(
+      { limitMs: 20 },
+      { ...chain, timers: systemTimers, logger: silentLogger },
+    )
     expect(() => calls.call(chain.request('hang()'))).toThrow(
       expect.objectContaining({ code: 'EXECUTOR_CALL_TOO_LONG' }),
     )

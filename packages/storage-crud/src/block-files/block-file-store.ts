@@ -7,6 +7,7 @@ import { brotliDecompressSync } from 'node:zlib'
 import {
   equalBytes,
   isBcosError,
+  isStackOverflow,
   type Logger,
   LruMap,
   silentLogger,
@@ -129,6 +130,7 @@ class FiledBlocks implements BlockFileStore {
 
   /** Notes the error of a read or write of the database if it means damage, and returns it. */
   #noted(error: unknown): unknown {
+    if (isStackOverflow(error)) return error
     const isCorrupt = isBcosError<CorruptStorageError>(error, 'STORAGE_CORRUPT')
     const reason = isCorrupt ? error.details.reason : reasonOf(error)
     if (isCorrupt || OF_DAMAGED_TABLE.test(reason))

@@ -250,7 +250,8 @@ class CachedStorage implements CachedTableStorage {
     const young = this.#young.get(table)?.get(key)
     if (young !== undefined) return young.rows
     const old = this.#old.get(table)?.get(key)
-    if (old === undefined) return this.#cells.select(table, key) ?? this.#lists.get(table, key)?.rows
+    if (old === undefined)
+      return this.#cells.select(table, key) ?? this.#lists.get(table, key)?.rows
     this.#keep(table, key, old)
     return old.rows
   }

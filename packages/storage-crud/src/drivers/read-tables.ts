@@ -2,7 +2,7 @@
  * Reads the rows of tables from a byte store.
  * @module
  */
-import { bytesToText, type ByteText, compareBytes } from '@bcos-ts/common/internal'
+import { bytesToText, type ByteText, compareBytes, isStackOverflow } from '@bcos-ts/common/internal'
 import { SystemTableName } from '@bcos-ts/protocol/internal'
 import type { ByteRange, ByteReader, RowsOfKey, StoredRow } from '@bcos-ts/protocol/ports'
 import { WITHOUT_BLOCKS } from '../block-files/entries.ts'
@@ -55,6 +55,8 @@ function intact<T>(table: string, read: () => T): T {
 
 /** Adds the name of the damaged table to the error. */
 function withTable(error: unknown, table: string): unknown {
+  // A deep recursion of a contract can end in a read. That says nothing about the rows.
+  if (isStackOverflow(error)) return error instanceof CorruptStorageError ? error.cause : error
   if (error instanceof CorruptStorageError)
     return new CorruptStorageError(table, error.details.reason, error)
   return error instanceof RangeError ? new CorruptStorageError(table, error.message, error) : error

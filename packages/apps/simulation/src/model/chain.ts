@@ -68,7 +68,12 @@ const RECEIPT: Receipt = {
 }
 
 /** Simulated execution: the new state is a hash of the old state and the block. */
-export function executeModel(parent: BlockHeader, block: Block, suite: CryptoSuite, machine = 0): ExecutedBlock {
+export function executeModel(
+  parent: BlockHeader,
+  block: Block,
+  suite: CryptoSuite,
+  machine = 0,
+): ExecutedBlock {
   const { header, transactions } = block
   if (header.number !== parent.number + 1) {
     throw new BcosError('EXECUTOR_WRONG_PARENT', `block ${header.number}`, { details: {} })
@@ -76,7 +81,9 @@ export function executeModel(parent: BlockHeader, block: Block, suite: CryptoSui
   const stateRoot = suite.hash(
     concatBytes(
       parent.stateRoot,
-      ...transactions.map(({ gas, hash }) => (gas === DIFFERING_GAS ? Uint8Array.of(machine) : hash)),
+      ...transactions.map(({ gas, hash }) =>
+        gas === DIFFERING_GAS ? Uint8Array.of(machine) : hash,
+      ),
     ),
   )
   const executed: BlockHeader = {

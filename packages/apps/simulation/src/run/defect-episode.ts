@@ -29,11 +29,14 @@ export async function runDefects(init: EpisodesInit): Promise<void> {
     if (isDefective) defective.push(sent)
     else ordinary.push(sent)
   }
-  cluster.trace(`n${machine} gets ${defective.length} of ${kinds.length} values with differing results`)
+  cluster.trace(
+    `n${machine} gets ${defective.length} of ${kinds.length} values with differing results`,
+  )
 
   // One bound of progress covers a block with all its steps, and three timeouts.
   const stepMs = progressBoundMs(site, 0) + liarsMs
-  const roundsMs = (stepMs - progressBoundMs({ ...site, delayMs: [0], disks: [] }, 0)) * ROUNDS_PER_HALVING
+  const roundsMs =
+    (stepMs - progressBoundMs({ ...site, delayMs: [0], disks: [] }, 0)) * ROUNDS_PER_HALVING
   const boundMs = stepMs + roundsMs * defective.length * Math.log2(2 * kinds.length)
   const expect = async (isDone: () => boolean, problem: string): Promise<void> => {
     const isOver = (): boolean => checker.violation !== undefined || isDone()
@@ -45,7 +48,10 @@ export async function runDefects(init: EpisodesInit): Promise<void> {
     'the values beside one with differing results are not committed',
   )
   await expect(
-    () => defective.every(({ hashText }) => clients.statusOfDrop(hashText) === TransactionStatus.gasOverflow),
+    () =>
+      defective.every(
+        ({ hashText }) => clients.statusOfDrop(hashText) === TransactionStatus.gasOverflow,
+      ),
     'a value with differing results is not dropped',
   )
 }

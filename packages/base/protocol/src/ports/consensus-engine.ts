@@ -2,6 +2,7 @@ import type { Startable } from '@bcos-ts/common'
 import type { Block, BlockSignature } from '../block.ts'
 import type { HashText, NodeId } from '../primitives.ts'
 import type { ConsensusProgress } from './consensus-progress.ts'
+import type { DefectiveTransaction } from './defects.ts'
 
 /** The answer of `getConsensusStatus` (protocol/json-rpc §9). */
 export interface ConsensusStatus {
@@ -26,6 +27,10 @@ export interface ConsensusStatus {
   readonly views: readonly { readonly nodeId: NodeId; readonly view: number }[]
   /** For each sealer whose votes this node expects: the seconds since its last one. */
   readonly silentSeconds?: Readonly<Record<NodeId, number>> | undefined
+  /** The sealers that are passed over as leaders, each with one word for the cause. It is absent while there are none. */
+  readonly slowSealers?: Readonly<Record<NodeId, string>> | undefined
+  /** The latest transactions on which the sealers could not agree. It is absent while there are none. */
+  readonly defectiveTransactions?: readonly DefectiveTransaction[] | undefined
 }
 
 /**

@@ -16,8 +16,6 @@ export interface SealerProgress {
   /** View of its last message, and the view that it asks for. */
   readonly view: number | undefined
   readonly asksForView: number | undefined
-  /** Whether this node has found it slow as a leader, and gives up its turns. @default false */
-  readonly isPassedOver?: boolean
 }
 
 /** What a PBFT group needs for its next block, as known to one node. */

@@ -48,6 +48,8 @@ export interface Suspects {
   timeLimitMs(transactions: readonly Transaction[], isTrial: boolean): number
   /** Whether one of these transactions was suspected of a timeout, and has passed its solo run. */
   hasSlow(transactions: readonly Transaction[]): boolean
+  /** Whether this node would propose none of the `count` transactions of its pool now. */
+  holdsAll(count: number): boolean
   noteFailure(failure: FailedExecution): void
   /**
    * A proposal has failed, and sealers have computed different results for it. `isProven`: so many differ that faulty

@@ -15,7 +15,13 @@ import type { NestedResult, VmCode, VmFrame, VmMessage, VmResult } from '@bcos-t
 import { CODE_BYTE, NATIVE_WORK_MAX_MS, VM_STATUS } from '../call-frame.ts'
 import { newAddress } from '../new-address.ts'
 import { runPrecompiled } from '../ownership.ts'
-import { announceNativeCall, errorOutput, type FrameEnd, noteOfNativeCall, type World } from '../world.ts'
+import {
+  announceNativeCall,
+  errorOutput,
+  type FrameEnd,
+  noteOfNativeCall,
+  type World,
+} from '../world.ts'
 import { NONCE_MAX } from './delegation.ts'
 import type { Host, Payment } from './host.ts'
 import type { Mark, TransactionState } from './transaction-state.ts'

@@ -44,7 +44,14 @@ const TOO_MUCH_WORK = 0x49
  * in the packet. That number follows the version field, and a packet without it says
  * that the transaction is too expensive.
  */
-const HAZARDS: readonly Hazard[] = ['undoneWrites', 'indirectAdministration', 'endsCppNodes', 'differentResults', 'exception', 'timeout']
+const HAZARDS: readonly Hazard[] = [
+  'undoneWrites',
+  'indirectAdministration',
+  'endsCppNodes',
+  'differentResults',
+  'exception',
+  'timeout',
+]
 /** Format version of the packet types that only bcos-ts has. */
 const VERSION = 1
 /**

@@ -1,7 +1,13 @@
 import type { Clock, Logger, Metrics, Timers } from '@bcos-ts/common'
 import type { CryptoSuite, HashText, Transaction } from '@bcos-ts/protocol'
 import type { SoloResult } from '@bcos-ts/protocol/internal/parts'
-import type { BlockStore, CppSealers, Defect, ImportResult, TxPool } from '@bcos-ts/protocol/internal/ports'
+import type {
+  BlockStore,
+  CppSealers,
+  Defect,
+  ImportResult,
+  TxPool,
+} from '@bcos-ts/protocol/internal/ports'
 import type { EthereumChain, LeastGas } from './ethereum-rules.ts'
 import type { SenderRules } from './sender-rules.ts'
 import type { ShareOptions } from './shares/options.ts'

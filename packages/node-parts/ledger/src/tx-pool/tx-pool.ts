@@ -205,7 +205,12 @@ class MemoryTxPool implements RunningTxPool {
     )
   }
 
-  #choose(limit: number, except: ReadonlySet<HashText>, bytesMax: number, batch: ReadonlySet<HashText> | undefined): readonly Transaction[] {
+  #choose(
+    limit: number,
+    except: ReadonlySet<HashText>,
+    bytesMax: number,
+    batch: ReadonlySet<HashText> | undefined,
+  ): readonly Transaction[] {
     const waiting = this.#waiting
     // The shares may ask for a slot twice.
     const stale = new Map<Slot, [Transaction, ImportResult]>()

@@ -10,6 +10,7 @@ import * as documents from './documents.ts'
 import * as execution from './execution.ts'
 import { getExtensions } from './extensions.ts'
 import { findTableRows } from './find-rows.ts'
+import { getGroupFaults } from './group-faults.ts'
 import * as groups from './groups.ts'
 import { indexMethods } from './index-queries.ts'
 import * as node from './node.ts'
@@ -80,6 +81,7 @@ const TABLE: Readonly<Record<string, BuiltInMethod>> = {
     method: status.getExecutionDifference,
   },
   getExtensions: { access: 'read', target: 'group', method: getExtensions },
+  getGroupFaults: { access: 'node', target: 'group', method: getGroupFaults },
   getGroupList: { access: 'read', target: 'node', method: node.getGroupList },
   getGroupPeers: { access: 'node', target: 'group', method: chain.getGroupPeers },
   getNodeIDList: { access: 'node', target: 'node', method: node.getNodeIDList },

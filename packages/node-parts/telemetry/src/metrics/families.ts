@@ -29,6 +29,11 @@ export const FAMILIES: Readonly<Record<string, Family>> = {
     help: 'In a stall: how long transactions have waited without a block.',
   },
   bcos_sealer_silent_seconds: { type: 'gauge', help: 'Time since the last vote of a sealer.' },
+  bcos_sealer_slow: { type: 'gauge', help: '1 for a sealer that is passed over as leader.' },
+  bcos_defective_transaction_age_seconds: {
+    type: 'gauge',
+    help: 'Time since a transaction on which the sealers cannot agree has failed or was dropped.',
+  },
   bcos_token_up: {
     type: 'gauge',
     help: '0 while the token with the key of the node does not sign.',

@@ -45,7 +45,8 @@ function samplesOfGroup(group: GroupService): readonly Sample[] {
   const offsetMs = group.clockOffsetMs?.()
   const labels = { group: id }
   const height = chain.height()
-  const { view, silentSeconds = {} } = consensus.status()
+  const status = consensus.status()
+  const { view, silentSeconds = {}, slowSealers = {}, defectiveTransactions = [] } = status
   const { total, failed } = chain.transactionCount()
   return [
     ['bcos_block_number', height, labels],
@@ -59,6 +60,19 @@ function samplesOfGroup(group: GroupService): readonly Sample[] {
       seconds,
       { ...labels, sealer: sealer.slice(0, 8) },
     ]),
+    ...Object.entries(slowSealers).map(([sealer, cause]): Sample => [
+      'bcos_sealer_slow',
+      1,
+      { ...labels, sealer: sealer.slice(0, 8), cause },
+    ]),
+    // Only the newest transaction gets a series, because each hash is a new one for the collector.
+    ...defectiveTransactions
+      .slice(0, 1)
+      .map(({ hash, contract, defect, agoMs }): Sample => [
+        'bcos_defective_transaction_age_seconds',
+        agoMs / 1000,
+        { ...labels, transaction: `0x${hash}`, contract: contract ? `0x${contract}` : '', defect },
+      ]),
     ['bcos_halted', sync.difference() === undefined ? 0 : 1, labels],
     ...(offsetMs === undefined
       ? []

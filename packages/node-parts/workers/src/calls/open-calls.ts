@@ -79,7 +79,8 @@ export function openCalls(
     entry &&
     thread &&
     new CallThreads({ ...init, thread, entry, limitMs }, { clock, timers, logger })
-  const solo = entry && thread && new SoloThread({ thread, entry }, { chain: store, clock, timers, logger })
+  const solo =
+    entry && thread && new SoloThread({ thread, entry }, { chain: store, clock, timers, logger })
   const scheduler = new CallScheduler({ ...init, threads, limitMs }, clock)
   return {
     call: (request, client = '') =>

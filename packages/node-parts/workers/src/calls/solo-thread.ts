@@ -41,7 +41,8 @@ export class SoloThread {
     const ask: ThreadJob<SoloResult>['ask'] = (thread) =>
       thread.call('runSolo', { ...job, head: chain.head(), headHash: chain.headHash() })
     try {
-      return (await this.#thread.run({ client: '', isLarge: false, fields: { hash }, ask }, 1)).result
+      return (await this.#thread.run({ client: '', isLarge: false, fields: { hash }, ask }, 1))
+        .result
     } catch (error) {
       if (error instanceof NoThreadError) return undefined
       if (!isBcosError(error, 'EXECUTOR_CALL_TOO_LONG')) throw error

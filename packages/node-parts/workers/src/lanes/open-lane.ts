@@ -15,8 +15,8 @@ import {
   runLaneJob,
 } from '@bcos-ts/executor/internal'
 import { decodeTransaction, SystemTableName } from '@bcos-ts/protocol/internal'
-import { runSolo, type SoloResult } from '@bcos-ts/protocol/internal/parts'
 import type { LentCells } from '@bcos-ts/protocol/internal/cells'
+import { runSolo, type SoloResult } from '@bcos-ts/protocol/internal/parts'
 import {
   type Deadline,
   type StorageReader,
@@ -30,7 +30,14 @@ import { ReadCache } from '@bcos-ts/storage-crud/internal/read-cache'
 import { type CallLimits, runWithin, selectWithin } from '../calls/call-limits.ts'
 import { withGuessedReads } from '../calls/guessed-reads.ts'
 import { inspectUntil, sourceOf } from './inspected-state.ts'
-import { type CallAnswer, type CallJob, type InspectingLane, type Lane, type SoloJob, takeUnit } from './lane.ts'
+import {
+  type CallAnswer,
+  type CallJob,
+  type InspectingLane,
+  type Lane,
+  type SoloJob,
+  takeUnit,
+} from './lane.ts'
 import { withCachedSystemRows } from './system-rows.ts'
 
 /** Reading the rows of an embedded database again costs less than following many full blocks. */

@@ -152,6 +152,20 @@ export const FINDINGS_ZH: Readonly<Record<string, string>> = {
     '请在其他共识节点上运行 bcos-ts doctor。投票记录丢失、链路慢、磁盘慢或时钟错误都会使主节点失效。',
   stallLeader: '有交易在等待，但已有 {seconds} 秒没有新区块：主节点没有出块',
   stallLeaderRemedy: '请查看主节点的日志。重启它之后，会由另一个共识节点担任主节点。',
+  groupDropped: '群组 {group}：被丢弃的交易',
+  groupSetAside: '群组 {group}：被搁置的交易',
+  defectResults:
+    '{minutes} 分钟前，共识节点对交易 {hash}（调用 {contract} 的 {selector}）得到了不同的结果',
+  defectResultsRemedy:
+    '请修正原生合约：它不得使用时钟、随机数或状态之外的变量。所有节点的合约版本必须相同。',
+  defectException: '{minutes} 分钟前，交易 {hash}（调用 {contract} 的 {selector}）抛出了错误',
+  defectExceptionRemedy:
+    '请在日志中搜索 "A defective transaction is set aside"，并修正合约。如果是栈溢出，请限制递归的深度。',
+  defectTimeout: '{minutes} 分钟前，交易 {hash}（调用 {contract} 的 {selector}）未能按时结束',
+  defectTimeoutRemedy: '请把工作拆分成多笔交易，或者调高系统参数 consensus_timeout。',
+  groupSlowSealer: '群组 {group}：过慢的共识节点',
+  sealerSlow: '{sealer} 比其他共识节点慢得多，已被跳过，不再担任主节点',
+  sealerSlowRemedy: '请它的运维人员检查磁盘、负载和网络。恢复之后，它会重新担任主节点。',
   stallSealers: '有交易在等待，但已有 {seconds} 秒没有新区块：共识节点没有出块，或没有收到这些交易',
   stallSealersRemedy: '请在一个共识节点上运行 bcos-ts doctor。',
   filesCheck: '配置文件',

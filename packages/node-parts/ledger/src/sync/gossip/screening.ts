@@ -23,7 +23,11 @@ import {
   messageOf,
 } from '@bcos-ts/common/internal'
 import type { Address, HashText, Transaction } from '@bcos-ts/protocol'
-import { blockAfter, consensusTimeoutMsOf, namesTransaction } from '@bcos-ts/protocol/internal/parts'
+import {
+  blockAfter,
+  consensusTimeoutMsOf,
+  namesTransaction,
+} from '@bcos-ts/protocol/internal/parts'
 import type {
   Hazard,
   UnsafeTransaction,

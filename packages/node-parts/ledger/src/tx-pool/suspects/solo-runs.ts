@@ -67,7 +67,8 @@ export class SoloRuns {
     const { suspects, clock } = this.#parts
     for (const [sender, queue] of this.#queues) {
       for (const suspect of queue) {
-        const isDue = suspect.solo === 'due' && suspects.get(suspect.transaction.hashText) === suspect
+        const isDue =
+          suspect.solo === 'due' && suspects.get(suspect.transaction.hashText) === suspect
         if (!isDue) queue.delete(suspect)
         if (!isDue || clock.nowMs() < suspect.waitsUntilMs) continue
         this.#queues.delete(sender)

@@ -76,22 +76,31 @@ const committedIn = (rounds: readonly (readonly Transaction[] | 'failed')[]) =>
   rounds.flatMap((one) => (one === 'failed' ? [] : one))
 
 describe('a block on which sealers disagree', () => {
-  it.each([0, 17, 63])('is halved until only transaction %i is left, which is named', async (at) => {
-    const { pool, suspects, log, add, settle } = await open()
-    const all = Array.from({ length: 64 }, (_, index) => call(1 + (index % 4)))
-    const bad = all[at]!
-    add(...all)
-    const rounds = await settle([bad])
-    expect(rounds.filter((one) => one === 'failed')).toHaveLength(1 + Math.log2(64))
-    for (let account = 0; account < 4; account++) {
-      const own = all.filter((one, index) => index % 4 === account && one !== bad)
-      expect(committedIn(rounds).filter((one) => own.includes(one))).toEqual(own)
-    }
-    expect(pool.workRefusalOf(bad.hashText)).toMatchObject({ status: 27, hazard: 'differentResults' })
-    const facts = { hash: bad.hashText, contract: CONTRACT, selector: '00000001' }
-    expect(suspects.defective()).toMatchObject([{ ...facts, isDropped: true }])
-    expect(log.at(-1)).toMatchObject({ message: 'A defective transaction is dropped', fields: facts })
-  })
+  it.each([0, 17, 63])(
+    'is halved until only transaction %i is left, which is named',
+    async (at) => {
+      const { pool, suspects, log, add, settle } = await open()
+      const all = Array.from({ length: 64 }, (_, index) => call(1 + (index % 4)))
+      const bad = all[at]!
+      add(...all)
+      const rounds = await settle([bad])
+      expect(rounds.filter((one) => one === 'failed')).toHaveLength(1 + Math.log2(64))
+      for (let account = 0; account < 4; account++) {
+        const own = all.filter((one, index) => index % 4 === account && one !== bad)
+        expect(committedIn(rounds).filter((one) => own.includes(one))).toEqual(own)
+      }
+      expect(pool.workRefusalOf(bad.hashText)).toMatchObject({
+        status: 27,
+        hazard: 'differentResults',
+      })
+      const facts = { hash: bad.hashText, contract: CONTRACT, selector: '00000001' }
+      expect(suspects.defective()).toMatchObject([{ ...facts, isDropped: true }])
+      expect(log.at(-1)).toMatchObject({
+        message: 'A defective transaction is dropped',
+        fields: facts,
+      })
+    },
+  )
 
   it('frees the calls of another function with one halving, and new transactions at once', async () => {
     const { suspects, add, next, commit } = await open()

@@ -87,6 +87,12 @@ export class SuspectTransactions implements Suspects {
     return this.#suspects.size > 0 && transactions.some((one) => isSlow(this.#find(one)))
   }
 
+  holdsAll(count: number): boolean {
+    if (count > this.#suspects.size) return false
+    const nowMs = this.#parts.clock.nowMs()
+    return this.#suspects.values().every((suspect) => isWaiting(suspect, nowMs))
+  }
+
   noteFailure({ transactions, index, defect, timeLimitMs, reason }: FailedExecution): void {
     const suspect = this.#open(transactions[index]!, defect)
     if (suspect === undefined) return
