@@ -2,13 +2,11 @@
  * Names the defective transactions and the slow sealers that a running node knows of.
  * @module
  */
-import { isJsonObject } from '@bcos-ts/protocol/internal/json'
-import { getGroupFaults, hasShape, type ResultOf } from '@bcos-ts/protocol/internal/methods'
-import { type Finding, type Text, warning } from './finding.ts'
+import { recordOf } from '@bcos-ts/common/internal'
+import { getGroupFaults } from '@bcos-ts/protocol/internal/methods'
+import { type Finding, warning } from './finding.ts'
 import { say } from './messages.ts'
-import type { Ask } from './node-rpc.ts'
-
-type Faults = ResultOf<typeof getGroupFaults>
+import { type Ask, listOf, numberOf, textOf } from './node-rpc.ts'
 
 /** Older ones of a flood add nothing that an operator could act on, and the log has all of them. */
 const TRANSACTIONS_MAX = 5
@@ -20,36 +18,36 @@ const DEFECTS = {
   timeout: ['defectTimeout', 'defectTimeoutRemedy'],
 } as const
 
-/** A node of another release gives no such answer. */
-const isFaults = (answer: unknown): answer is Faults =>
-  isJsonObject(answer) && hasShape(answer, getGroupFaults.result)
-
 /** One warning for each fault. The group goes on beside all of them, so none is an error of this node. */
 export async function checkFaults(
   group: number,
   ask: Ask,
   nameOf: (nodeId: string) => string,
 ): Promise<Finding[]> {
-  const { result } = await ask(getGroupFaults.name, [group])
-  if (!isFaults(result)) return []
-  const transactions = result.defectiveTransactions.slice(0, TRANSACTIONS_MAX)
+  const faults = recordOf((await ask(getGroupFaults.name, [group])).result)
+  const transactions = listOf(faults['defectiveTransactions']).slice(0, TRANSACTIONS_MAX)
   return [
     ...transactions.map((one) => findingOf(one, group)),
-    ...result.slowSealers.map(({ nodeId }) =>
+    ...listOf(faults['slowSealers']).map((one) =>
       warning(
         say('groupSlowSealer', { group }),
-        say('sealerSlow', { sealer: nameOf(nodeId) }),
+        say('sealerSlow', { sealer: nameOf(textOf(recordOf(one)['nodeId']) ?? '') }),
         say('sealerSlowRemedy'),
       ),
     ),
   ]
 }
 
-function findingOf(transaction: Faults['defectiveTransactions'][number], group: number): Finding {
-  const { hash, contract, selector, defect, isDropped, agoMs } = transaction
+function findingOf(transaction: unknown, group: number): Finding {
+  const { hash, contract, selector, defect, isDropped, agoMs } = recordOf(transaction)
   const [detail, remedy] =
     Object.entries(DEFECTS).find(([one]) => one === defect)?.[1] ?? DEFECTS.exception
-  const check: Text = say(isDropped ? 'groupDropped' : 'groupSetAside', { group })
-  const values = { hash, contract: contract ?? '—', selector, minutes: Math.floor(agoMs / 60_000) }
+  const check = say(isDropped === true ? 'groupDropped' : 'groupSetAside', { group })
+  const values = {
+    hash: String(hash),
+    contract: textOf(contract) ?? '—',
+    selector: String(selector),
+    minutes: Math.floor((numberOf(agoMs) ?? 0) / 60_000),
+  }
   return warning(check, say(detail, values), say(remedy))
 }

@@ -11,6 +11,8 @@ import { type Clock, monotonicClock } from './clock.ts'
 /** The result of {@link runInterruptibly} for work that has not ended in time. */
 export const INTERRUPTED: unique symbol = Symbol('interrupted')
 
+/** An interruption comes by real time, so no other clock can explain it. */
+const realClock: Clock = monotonicClock
 let runner: { readonly script: Script; readonly context: Context } | undefined
 /** The cleanups of the calls of {@link withCleanup} that are running on this thread, the outermost first. */
 const cleanups: (() => void)[] = []
@@ -66,12 +68,12 @@ export function withCleanup<T>(work: () => T, cleanup: () => void): T {
 
 /** Runs `wait`, which blocks this thread until another one answers. {@link runningClock} stands still meanwhile. */
 export function whileWaiting(wait: () => void): void {
-  waitingSinceMs = monotonicClock.nowMs()
+  waitingSinceMs = realClock.nowMs()
   withCleanup(wait, () => {
-    if (waitingSinceMs !== undefined) waitedMs += monotonicClock.nowMs() - waitingSinceMs
+    if (waitingSinceMs !== undefined) waitedMs += realClock.nowMs() - waitingSinceMs
     waitingSinceMs = undefined
   })
 }
 
 /** The clock for the time that code itself takes, without the waits of its thread for others, such as for a database server. */
-export const runningClock: Clock = { nowMs: () => monotonicClock.nowMs() - waitedMs }
+export const runningClock: Clock = { nowMs: () => realClock.nowMs() - waitedMs }

@@ -31,6 +31,11 @@ export function isWaiting({ solo, waitsUntilMs }: Suspect, nowMs: number): boole
   return solo === 'due' || nowMs < waitsUntilMs
 }
 
+/** Whether a transaction was suspected of a timeout, and has ended in time in its solo run. */
+export function isSlow(suspect: Suspect | undefined): boolean {
+  return suspect?.solo === 'passed' && suspect.defect === 'timeout'
+}
+
 interface Terms {
   /** All transactions of the pool, in order of arrival. */
   readonly pending: readonly Transaction[]

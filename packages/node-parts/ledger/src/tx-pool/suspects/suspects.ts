@@ -28,7 +28,7 @@ import { Findings } from './findings.ts'
 import { halvesOf } from './halves.ts'
 import { DefectHistory } from './history.ts'
 import { SoloRuns } from './solo-runs.ts'
-import { isWaiting, ORDINARY, readyBatches, type Suspect } from './suspect.ts'
+import { isSlow, isWaiting, ORDINARY, readyBatches, type Suspect } from './suspect.ts'
 
 /** The time limit of a transaction in the trial of a leader. A slower one must first pass a solo run, which has another thread. */
 const UNTRIED_MS = 1000
@@ -83,7 +83,6 @@ export class SuspectTransactions implements Suspects {
   }
 
   hasSlow(transactions: readonly Transaction[]): boolean {
-    const isSlow = (suspect?: Suspect) => suspect?.solo === 'passed' && suspect.defect === 'timeout'
     return this.#suspects.size > 0 && transactions.some((one) => isSlow(this.#find(one)))
   }
 
