@@ -33,6 +33,8 @@ describe.each(['pbft', 'raft'] as const)('snapshots with %s', (protocol) => {
   it('bring back a member that lags, in parts and with progress', async () => {
     const group = new Group({ protocol, padding: THREE_PARTS })
     await group.order(0, 2)
+    for (let ms = 0; ms < 5000 && group.machine(3).count < 2; ms += 50) await group.pass(50)
+    expect(group.keysOn(3, 'batch/')).toEqual(['batch/1', 'batch/2'])
     group.cluster.crash(3)
     await group.order(0, 9)
     await group.pass(4000)
