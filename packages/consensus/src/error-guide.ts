@@ -69,7 +69,7 @@ const GUIDE = {
     cause:
       'The members of an orderer have saved different snapshots after the same values. `deliver` or `save` depends on the time, on chance or on the member, `load` has not restored everything, or the members run different programs.',
     evidence:
-      'The member stops, and `onFailure` gets this error. `details.position` is the number of values in the snapshot. The log since the last signed snapshot is kept.',
+      'The member stops, and `onFailure` gets this error. `details.position` is the number of values in the snapshot. `details.resultPosition` is the first position whose results of `deliver` differ, and `details.resultMembers` has the numbers of the members that differ there. The position is `null` if no compared result differs: then suspect `save`, `load`, or state that no result shows. The log since the last signed snapshot is kept.',
     remedy:
       'Repair the program, then create a new orderer with the same store: it loads the last signed snapshot and delivers the log after it again. To change what `save` returns, name both forms in `snapshots.formats`.',
   },

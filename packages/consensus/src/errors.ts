@@ -144,17 +144,54 @@ export class ReadFailedError extends ConsensusError<
   }
 }
 
+/** The numbers of the members whose results of `deliver` first differ from those of this member at one position. */
+export interface ResultDifference {
+  readonly position: number
+  readonly members: readonly number[]
+}
+
+/** A text such as `first at position 3 from those of member 1 and member 2`. */
+export function describeDifferences(differences: readonly ResultDifference[]): string {
+  return differences
+    .map(
+      ({ position, members }) =>
+        `first at position ${position} from those of member ${members.join(' and member ')}`,
+    )
+    .join(', and ')
+}
+
 /** So many members have signed other snapshots that no quorum can agree with this one. */
 export class StateDiffersError extends ConsensusError<
   'CONSENSUS_STATE_DIFFERS',
-  { readonly position: number; readonly members: number }
+  {
+    readonly position: number
+    readonly members: number
+    /** The first position whose results of `deliver` differ, or `null` if none is known. */
+    readonly resultPosition: number | null
+    /** The numbers of the members whose results differ at that position, such as `0,1,3`. */
+    readonly resultMembers: string
+    /** Each position with its members, such as `2:3 7:0,1`. A member that cheats can take the first place, but hides no other. */
+    readonly differingResults: string
+  }
 > {
-  constructor(position: number, members: number) {
+  /** `differences` begins with the lowest position. */
+  constructor(position: number, members: number, differences: readonly ResultDifference[] = []) {
+    const [first] = differences
+    const results = first
+      ? `, and its results of deliver differ ${describeDifferences(differences)}`
+      : ''
+    const details = {
+      position,
+      members,
+      resultPosition: first?.position ?? null,
+      resultMembers: first?.members.join() ?? '',
+      differingResults: differences.map((one) => `${one.position}:${one.members.join()}`).join(' '),
+    }
     super(
       'CONSENSUS_STATE_DIFFERS',
-      `after ${position} values, the snapshot of this member differs from that of ${members} others; make deliver and save ` +
+      `after ${position} values, the snapshot of this member differs from that of ${members} others${results}; make deliver and save ` +
         'depend on the values alone, and start it again. To change what save returns, use snapshots.formats',
-      { details: { position, members } },
+      { details },
     )
   }
 }

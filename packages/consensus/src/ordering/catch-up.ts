@@ -11,6 +11,7 @@ import { LOG_FORMAT } from './log-state.ts'
 import type { MemberHistory } from './member-history.ts'
 import { learnersOf } from './member-votes.ts'
 import { OrdererMessage } from './messages.ts'
+import type { ResultCheck } from './result-check.ts'
 import type { Snapshots } from './snapshots.ts'
 import type { Transport } from './transport.ts'
 
@@ -22,6 +23,7 @@ export interface CatchUpInit {
   readonly log: BatchLog
   readonly history: MemberHistory
   readonly historyCheck: HistoryCheck
+  readonly resultCheck: ResultCheck
   readonly snapshots: Snapshots
   readonly delivery: Delivery
   readonly transport: Transport
@@ -165,6 +167,7 @@ export class CatchUp {
       seesOtherHistory: historyCheck.hasSeenDifference(id),
       logFormat: LOG_FORMAT,
       position: delivery.position,
+      life: this.#init.resultCheck.life,
     })
     return transport.encode(OrdererMessage.heartbeat, heartbeat)
   }

@@ -53,7 +53,7 @@ export interface CheckpointsInit {
   readonly links: Links
   readonly every: number | undefined
   readonly onCertified: (certificate: Certificate, data: Uint8Array) => void
-  readonly onFailure: (error: Error) => void
+  readonly onFailure: (error: StateDiffersError) => void
 }
 
 /** Decides after which batches a snapshot is taken, and collects the signatures of a quorum for it. */

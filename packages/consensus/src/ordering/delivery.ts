@@ -8,6 +8,7 @@ import type { Background } from './context.ts'
 import type { MemberName } from './init.ts'
 import type { KeptCalls } from './kept-calls.ts'
 import { LogFormat, type LogState } from './log-state.ts'
+import type { ResultChecksums } from './result-checksums.ts'
 
 /**
  * The backlog of undelivered bytes at which a member stops proposing and fetching batches. At twice this size it stops
@@ -35,6 +36,7 @@ interface Load {
 export interface DeliveryInit {
   readonly application: Application
   readonly kept: KeptCalls
+  readonly checksums: ResultChecksums
   /** A new copy of the name by which the program knows a member. */
   readonly nameOf: (id: NodeId) => MemberName
   readonly background: Background
@@ -152,7 +154,7 @@ export class Delivery {
   }
 
   async #deliver(batch: AppliedBatch, callers: readonly Callers[]): Promise<void> {
-    const { application, afterBatch } = this.#init
+    const { application, checksums, afterBatch } = this.#init
     const isNew = this.#isNew(batch)
     let { position } = batch.before
     for (const [at, submission] of batch.submissions.entries()) {
@@ -164,7 +166,10 @@ export class Delivery {
         // The result of a call with an idempotency key is always awaited, because it belongs to the state.
         if (result instanceof Promise && (application.isAwaited || metadata?.keys[i]?.length))
           result = await result
-        if (isNew) this.position = position + 1
+        if (isNew) {
+          checksums.add(position, result)
+          this.position = position + 1
+        }
         own[i]?.settle?.(position, result)
         position++
       }

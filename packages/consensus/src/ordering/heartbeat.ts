@@ -25,13 +25,15 @@ export interface Heartbeat {
   readonly logFormat: number
   /** The number of values in the state of the sender. */
   readonly position: number
+  /** A random number that changes when the sender is created anew, or 0 if its release compares no results of `deliver`. */
+  readonly life: number
 }
 
 export function encodeHeartbeat(beat: Heartbeat): Uint8Array {
   // The second and the third flag are unused.
   const flags = [Number(beat.seesOtherHistory), 0, 0]
   const numbers = [beat.next, beat.changes, beat.downloading, beat.head, ...flags]
-  const later = [beat.logFormat, beat.position].map(encodeInteger)
+  const later = [beat.logFormat, beat.position, beat.life].map(encodeInteger)
   return encodeList([...numbers.map(encodeInteger), encodeBytes(beat.headHash), ...later])
 }
 
@@ -47,5 +49,6 @@ export function decodeHeartbeat(payload: Uint8Array): Heartbeat {
     headHash: items.fixed(7, 32).slice(),
     logFormat: items.number(8),
     position: items.number(9),
+    life: items.length > 10 ? items.number(10) : 0,
   }
 }

@@ -28,6 +28,9 @@ export const OrdererMessage = {
   goodbye: 0x23,
   /** Says that the sender has the batch that has removed the receiver. */
   farewell: 0x24,
+  /** The two messages by which members compare the results of `deliver`. */
+  resultQuestion: 0x25,
+  resultAnswer: 0x26,
 } as const
 
 /** The bit in the first byte of a message that asks the receiver to send its values in bundles, and not as plain values. */

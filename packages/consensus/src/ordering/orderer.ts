@@ -262,7 +262,7 @@ class Member implements OrdererMember<MemberName, unknown> {
 
   #onHeartbeat(): void {
     const { links, historyCheck, guard, progress, snapshots, download, catchUp } = this.#parts
-    const { outbox, reads, changes, report, timekeeper, votes } = this.#parts
+    const { outbox, reads, changes, report, resultCheck, timekeeper, votes } = this.#parts
     for (const part of [
       links,
       historyCheck,
@@ -274,6 +274,7 @@ class Member implements OrdererMember<MemberName, unknown> {
       outbox,
       reads,
       timekeeper,
+      resultCheck,
     ])
       part.onHeartbeat()
     changes.update()

@@ -25,6 +25,8 @@ import { Progress } from './progress.ts'
 import { QuorumGuard } from './quorum-guard.ts'
 import { Reads } from './reads.ts'
 import { Report } from './report.ts'
+import { ResultCheck } from './result-check.ts'
+import { ResultChecksums } from './result-checksums.ts'
 import { Snapshots } from './snapshots.ts'
 import { StoredVotes } from './stored-votes.ts'
 import { Timekeeper } from './timekeeper.ts'
@@ -63,6 +65,7 @@ export interface Parts extends Pick<Owner, 'awaited' | 'propose'> {
   readonly progress: Progress
   readonly reads: Reads
   readonly report: Report
+  readonly resultCheck: ResultCheck
   readonly snapshots: Snapshots
   readonly timekeeper: Timekeeper
   readonly transport: Transport
@@ -90,18 +93,29 @@ function createLogParts(
   const log = new BatchLog({ context, bundles, history, onBatch })
   const kept = new KeptCalls(context)
   const application = new Application({ init, kept, head: () => log.head, onFailure })
+  const checksums = new ResultChecksums()
   const delivery = new Delivery({
     application,
     kept,
+    checksums,
     background,
     nameOf: (id) => transport.copyOfName(id),
     afterBatch: (batch) => later().snapshots.afterBatch(batch),
   })
   const historyCheck = new HistoryCheck(context, log, links)
+  const resultCheck = new ResultCheck({
+    context,
+    checksums,
+    delivery,
+    history,
+    links,
+    state,
+    onFailure,
+  })
   const progress = new Progress(context, links, state)
   const standing = (): Standing | undefined => later().engine.standing()
   const snapshotFormat = application.formats.at(-1)!
-  const ofLog = { log, state, bundles, history, historyCheck }
+  const ofLog = { log, state, bundles, history, historyCheck, resultCheck }
   const ofGroup = { transport, links, progress, standing }
   const ofProgram = { init, application, delivery, kept, snapshotFormat, awaited, propose }
   return { context, background, ...ofLog, ...ofGroup, ...ofProgram }
@@ -128,7 +142,7 @@ export function createParts(
     engine.onBlockCommitted()
     catchUp.tellAll()
   }
-  const snapshots = new Snapshots({ ...shared, options: init.snapshots, onFailure, onInstalled })
+  const snapshots = new Snapshots({ ...shared, options: init.snapshots, onInstalled })
   const download: BatchDownload = new BatchDownload({
     ...shared,
     isVoter,

@@ -20,6 +20,7 @@ import type { Links } from './links.ts'
 import type { MemberHistory } from './member-history.ts'
 import { learnersOf, tallyVotes } from './member-votes.ts'
 import type { Progress } from './progress.ts'
+import type { ResultCheck } from './result-check.ts'
 import type { Snapshots } from './snapshots.ts'
 import type { ListedMember, MemberStatus } from './status.ts'
 
@@ -37,6 +38,10 @@ const GAUGES: Readonly<
       members.findIndex((one) => one.publicKey.join() === leader.join()),
   ],
   open_votes: ['Changes of the members that lack votes', (status) => status.openVotes.length],
+  differing_members: [
+    'Members whose results of deliver differ from those of this member',
+    (status) => status.differingResults.flatMap(({ members }) => members).length,
+  ],
   spare_voters: [
     'Connected voters beyond a quorum; below 0, nothing is ordered',
     (status) => status.spareVoters,
@@ -51,6 +56,7 @@ export interface ReportInit {
   readonly links: Links
   readonly delivery: Delivery
   readonly progress: Progress
+  readonly resultCheck: ResultCheck
   readonly snapshots: Snapshots
   readonly standing: () => Standing | undefined
 }
@@ -102,6 +108,10 @@ export class Report {
         role: vote.goal,
         voters: vote.voters.map(({ key }) => new Uint8Array(key)),
         missingVotes: Math.max(0, protocol.votesForChange(voters.size) - vote.voters.length),
+      })),
+      differingResults: this.#init.resultCheck.differences().map(({ position, ids }) => ({
+        position,
+        members: ids.map((id) => new Uint8Array(keyring.get(id)!.key)),
       })),
     }
   }

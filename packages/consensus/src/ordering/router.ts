@@ -13,6 +13,10 @@ const FROM_LEARNERS: ReadonlySet<number> = new Set([
   OrdererMessage.snapshotVote,
   OrdererMessage.part,
 ])
+const ABOUT_RESULTS: ReadonlySet<number> = new Set([
+  OrdererMessage.resultQuestion,
+  OrdererMessage.resultAnswer,
+])
 
 function heartbeatIn({ type, payload }: Message): Heartbeat | undefined {
   return type === OrdererMessage.heartbeat ? decodeHeartbeat(payload) : undefined
@@ -59,15 +63,19 @@ export class Router {
 
   #fromPeer(message: Message, from: NodeId): void {
     const { catchUp, changes, download, history, historyCheck, links, progress } = this.#parts
+    const { resultCheck } = this.#parts
     const heartbeat = heartbeatIn(message)
     if (heartbeat !== undefined) {
       historyCheck.compare(heartbeat, from)
       progress.note(from, heartbeat)
       if (catchUp.isVoter(from)) download.noteHead(from, heartbeat.head)
       catchUp.answer(heartbeat, from)
-      return changes.update()
+      changes.update()
+      if (!historyCheck.differs(from)) resultCheck.note(from, heartbeat)
+      return
     }
     if (historyCheck.differs(from)) return
+    if (ABOUT_RESULTS.has(message.type)) return resultCheck.onMessage(message, from)
     // A learner is only served, apart from a few types of messages. It need not be trustworthy, and with Raft a batch that it sent would
     // have no proof.
     if (!catchUp.isVoter(from) && !FROM_LEARNERS.has(message.type))

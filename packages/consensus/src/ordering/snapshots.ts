@@ -17,6 +17,7 @@ import type { FormattedSnapshots } from './init.ts'
 import type { Links } from './links.ts'
 import { CHANGE_PREFIX, type MemberHistory } from './member-history.ts'
 import { OrdererMessage } from './messages.ts'
+import type { ResultCheck } from './result-check.ts'
 import { Retention } from './retention.ts'
 import { SnapshotDownload } from './snapshot-download.ts'
 import { INDEX_KEY, SnapshotStore } from './snapshot-store.ts'
@@ -41,7 +42,7 @@ export interface SnapshotsInit {
   readonly history: MemberHistory
   readonly links: Links
   readonly background: Background
-  readonly onFailure: (error: Error) => void
+  readonly resultCheck: ResultCheck
   /** Called when the log continues after a fetched snapshot. */
   readonly onInstalled: () => void
 }
@@ -60,7 +61,7 @@ export class Snapshots {
   #isStoring = false
 
   constructor(init: SnapshotsInit) {
-    const { context, links, options, onFailure } = init
+    const { context, links, options, resultCheck } = init
     this.#init = init
     this.#store = new SnapshotStore(context)
     this.#retention = new Retention(links)
@@ -68,7 +69,7 @@ export class Snapshots {
       context,
       links,
       every: options?.every,
-      onFailure,
+      onFailure: ({ details }) => resultCheck.stopForSnapshot(details.position, details.members),
       onCertified: (certificate, data) => {
         this.#unstored = { certificate, data }
         this.#storeAndDrop()

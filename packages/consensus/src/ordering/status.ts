@@ -47,4 +47,12 @@ export interface MemberStatus extends ReplicaStatus {
     readonly lag: number | undefined
   })[]
   readonly openVotes: readonly OpenVote[]
+  /**
+   * The public keys of the members whose results of `deliver` differ from those of this member, by their first such position. The lowest
+   * position comes first. In a healthy group the list is empty.
+   */
+  readonly differingResults: readonly {
+    readonly position: number
+    readonly members: readonly Uint8Array[]
+  }[]
 }
