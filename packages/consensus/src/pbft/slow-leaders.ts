@@ -128,15 +128,7 @@ export function recordsAfterBlock(state: PbftState, nowMs: number): Records {
   const change = (index: number, part: Partial<LeaderRecord>): void =>
     void leaders.set(index, { ...(leaders.get(index) ?? NO_RECORD), ...part })
   const turns = withEndedTurn(state, nowMs)
-  for (const [index, turn] of turns) {
-    const record = leaders.get(index) ?? NO_RECORD
-    // A slow leader must not raise the measure by keeping its block from another one, which is then late too.
-    const tookMs = turn.tookMs - Math.max(0, turn.waitedMs - Math.max(turn.ownMs, record.echoMs))
-    const { turnMs = tookMs, probationUntilMs } = record
-    // The average rises faster than it falls, so a group that slows down as a whole blames nobody.
-    if (!turn.isMissed || probationUntilMs === undefined)
-      change(index, { turnMs: turnMs + (tookMs - turnMs) / (tookMs > turnMs ? 2 : 4) })
-  }
+  for (const [index, turn] of turns) change(index, averaged(leaders.get(index) ?? NO_RECORD, turn))
   // The first block of a committee has no parent here. Its new members learn of their turn late.
   if (parent === undefined) return leaders
   const votedAtMs = parent.votedAtMs.get(parent.proposer) ?? Infinity
@@ -148,6 +140,15 @@ export function recordsAfterBlock(state: PbftState, nowMs: number): Records {
     change(index, judged(leaders.get(index) ?? NO_RECORD, turn, terms))
   }
   return leaders
+}
+
+function averaged(record: LeaderRecord, turn: EndedTurn): Partial<LeaderRecord> {
+  if (turn.isMissed && record.probationUntilMs !== undefined) return {}
+  // A slow leader must not raise the measure by keeping its block from another one, which is then late too.
+  const tookMs = turn.tookMs - Math.max(0, turn.waitedMs - Math.max(turn.ownMs, record.echoMs))
+  const { turnMs = tookMs } = record
+  // The average rises faster than it falls, so a group that slows down as a whole blames nobody.
+  return { turnMs: turnMs + (tookMs - turnMs) / (tookMs > turnMs ? 2 : 4) }
 }
 
 function judged(

@@ -227,7 +227,7 @@ export interface PeersEvent extends Timed {
 }
 
 /** A message of this sealer has come too late to count. It shows that the sealer takes part. */
-interface LateEvent extends Timed {
+export interface LateEvent extends Timed {
   readonly type: 'late'
   readonly index: number
   /** The height of the message, if it is a commit vote. */

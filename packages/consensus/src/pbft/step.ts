@@ -27,6 +27,7 @@ import {
   type DurableVotes,
   type Head,
   type HeadEvent,
+  type LateEvent,
   type PbftEvent,
   type PbftState,
   type Transition,
@@ -140,8 +141,7 @@ function apply(draft: Draft, event: Exclude<PbftEvent, { type: 'head' | 'pool' }
     case 'peers':
       return onPeers(draft, event)
     case 'late':
-      if (event.commitHeight !== undefined) onLateCommit(draft, event.index, event.commitHeight)
-      return event.isNear ? noteRunning(draft, event.index) : undefined
+      return onLate(draft, event)
     case 'stored':
       return onStored(draft)
     case 'timer':
@@ -164,6 +164,11 @@ function hear(
   }
   if (height !== consensusHeight(draft.state) || peerViews.get(index) === view) return
   update(draft, { peerViews: new Map(peerViews).set(index, view) })
+}
+
+function onLate(draft: Draft, { index, commitHeight, isNear }: LateEvent): void {
+  if (commitHeight !== undefined) onLateCommit(draft, index, commitHeight)
+  if (isNear) noteRunning(draft, index)
 }
 
 function noteRunning(draft: Draft, index: number): void {

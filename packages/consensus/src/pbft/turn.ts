@@ -129,6 +129,9 @@ export function turnUntil(state: PbftState, nowMs: number): Turn {
   }
 }
 
+const isSameWait = (one: Owed | undefined, other: Owed | undefined): boolean =>
+  one?.what === other?.what && one?.signs === other?.signs
+
 /** Starts and ends the waits for the leader. Called after every change. */
 export function watchTurn(draft: Draft): void {
   const { state, nowMs } = draft
@@ -137,7 +140,7 @@ export function watchTurn(draft: Draft): void {
   const owed = owedNow(state, nowMs)
   const isBusy = state.collectMs !== undefined || state.round !== undefined
   const busySinceMs = isBusy ? (turn.busySinceMs ?? nowMs) : undefined
-  if (was?.what === owed?.what && was?.signs === owed?.signs) {
+  if (isSameWait(was, owed)) {
     const isSooner = was !== undefined && owed !== undefined && owed.sinceMs < was.sinceMs
     if (isSooner || busySinceMs !== turn.busySinceMs)
       update(draft, { turn: { ...turn, busySinceMs, owed: isSooner ? owed : was } })
