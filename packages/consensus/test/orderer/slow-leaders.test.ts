@@ -49,9 +49,9 @@ class WatchedGroup extends Group {
       const { kind, height, view } = packetIn(message) ?? {}
       const proposer = proposers.get(`${height} ${view}`)
       if (kind === 'proposal' && proposer === undefined) {
-proposers.set(`${height} ${view}`, from)
-this.proposed[from]!++
-}
+        proposers.set(`${height} ${view}`, from)
+        this.proposed[from]!++
+      }
       if (kind !== 'commit' || proposer === undefined || proposer < 0) return
       this.led[proposer]!++
       proposers.set(`${height} ${view}`, -1)
@@ -223,5 +223,22 @@ describe('a quick leader', () => {
       await group.order(1, 3)
     }
     expect(group.warnings).toEqual([])
+  })
+})
+
+describe('the timeouts beside a member that passes its turns', () => {
+  it.each([
+    ['sign', 8000],
+    ['commit', 25_000],
+    ['proposal', 14_000],
+  ])('grow until a round fits whose %s messages take %i ms', async (slowKind, ms) => {
+    const group = new WatchedGroup()
+    await group.meanMs(1)
+    const { network } = group.cluster
+    network.drop(
+      ({ to, message }) => to === ODD && ['value', 'proposal'].includes(kindOf(message) ?? ''),
+    )
+    network.hold(({ from, message }) => (from !== ODD && kindOf(message) === slowKind ? ms : 0))
+    expect(await group.answerMs(1, 300_000)).toBeLessThan(Infinity)
   })
 })
