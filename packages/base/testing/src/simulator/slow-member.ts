@@ -72,7 +72,7 @@ async function comparePace<TMessage>(
   const { cluster, prng } = group
   const member = group.soleLeader ?? prng.below(cluster.size)
   const client = (member + 1 + prng.below(cluster.size - 1)) % cluster.size
-  const delayMs = Math.round(100 * 28 ** prng.next())
+  const delayMs = Math.round(100 * 28 ** Math.sqrt(prng.next()))
   const details = `n${member}${kind === 'passing leader' ? '' : `, by ${delayMs} ms`}`
   group.onFault(kind, details)
   const meanMs = async (answers: number): Promise<number> => {
