@@ -70,4 +70,5 @@ export { checkSyncedBlock, type SyncedBlockTerms } from './synced-blocks/check-s
 export type { SyncedBlocks } from './synced-blocks/synced-blocks.ts'
 export type { DurableRaft, Entry, Member, RaftRole, Transfers } from './raft/state.ts'
 export type { Link } from './pbft/state.ts'
+export type { EndedTurn, LeaderRecord, Owed, Parent, Turn } from './pbft/turn-state.ts'
 export type { Heartbeat, HeartbeatResponse, VoteRequest, VoteResponse } from './raft/messages.ts'

@@ -5,7 +5,6 @@
  * @module
  */
 /// <reference types="node" />
-import type { Context, Script } from 'node:vm'
 import { type Clock, monotonicClock } from './clock.ts'
 
 /** The result of {@link runInterruptibly} for work that has not ended in time. */
@@ -13,7 +12,9 @@ export const INTERRUPTED: unique symbol = Symbol('interrupted')
 
 /** An interruption comes by real time, so no other clock can explain it. */
 const realClock: Clock = monotonicClock
-let runner: { readonly script: Script; readonly context: Context } | undefined
+let runner:
+  | { readonly run: (timeout: number) => void; readonly context: Record<string, unknown> }
+  | undefined
 /** The cleanups of the calls of {@link withCleanup} that are running on this thread, the outermost first. */
 const cleanups: (() => void)[] = []
 let waitedMs = 0
@@ -24,12 +25,8 @@ let waitingSinceMs: number | undefined
  * running code, so there the work has no limit.
  */
 export function runInterruptibly<T>(limitMs: number, work: () => T): T | typeof INTERRUPTED {
-  const vm = globalThis.process?.getBuiltinModule?.('node:vm')
-  if (vm === undefined || limitMs === Infinity) return work()
-  const { script, context } = (runner ??= {
-    script: new vm.Script('work()'),
-    context: vm.createContext(),
-  })
+  if (globalThis.process?.getBuiltinModule === undefined || limitMs === Infinity) return work()
+  const { run, context } = (runner ??= createRunner())
   const depth = cleanups.length
   let outcome: { readonly result: T } | { readonly error: unknown } | undefined
   context['work'] = () => {
@@ -40,7 +37,7 @@ export function runInterruptibly<T>(limitMs: number, work: () => T): T | typeof 
     }
   }
   try {
-    script.runInContext(context, { timeout: Math.max(1, Math.ceil(limitMs)) })
+    run(Math.max(1, Math.ceil(limitMs)))
   } catch (error) {
     if (Object(error).code !== 'ERR_SCRIPT_EXECUTION_TIMEOUT') throw error
     while (cleanups.length > depth) cleanups.pop()!()
@@ -50,6 +47,13 @@ export function runInterruptibly<T>(limitMs: number, work: () => T): T | typeof 
   if (outcome === undefined) return INTERRUPTED
   if ('error' in outcome) throw outcome.error
   return outcome.result
+}
+
+function createRunner(): NonNullable<typeof runner> {
+  const vm = process.getBuiltinModule('node:vm')
+  const script = new vm.Script('work()')
+  const context = vm.createContext()
+  return { run: (timeout) => script.runInContext(context, { timeout }), context }
 }
 
 /** Like `try … finally`, but `cleanup` also runs after an interruption. It must be safe to run twice. */

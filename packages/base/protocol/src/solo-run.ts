@@ -18,6 +18,7 @@ export interface NextPlace {
   readonly nowMs: number
 }
 
+/** The outcome of executing one transaction alone. */
 export interface SoloResult {
   /** `undefined` if the execution has ended in time and without an exception. */
   readonly failure?: { readonly defect: Defect; readonly reason: string }

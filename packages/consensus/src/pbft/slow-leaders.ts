@@ -6,6 +6,7 @@
 import { leaderOf } from '../committee.ts'
 import { needsCppSealers } from './cpp-sealers.ts'
 import type { PbftState, Round } from './state.ts'
+import type { EndedTurn, LeaderRecord } from './turn-state.ts'
 import { turnUntil, waitedUpMs } from './turn.ts'
 
 /** A leader may add this share to the time of a round of all leaders. */
@@ -29,29 +30,6 @@ const BYTES_PER_MS = 500
 const HASH_BYTES = 32
 /** A smaller transaction has reached the sealers by the time of its proposal. */
 const LARGE_TRANSACTION_BYTES = 4096
-
-/** What the turns of one sealer have shown. */
-export interface LeaderRecord {
-  /** The moving average of its turns with work. */
-  readonly turnMs: number | undefined
-  /** How long after this node's commit of its last block its own commit vote came. */
-  readonly echoMs: number
-  /** The sum of the waits beyond the allowed time. Turns that leave time unused reduce it. */
-  readonly excessMs: number
-  readonly lateTurns: number
-  /** The end of its probation; `undefined` for a leader in good standing. */
-  readonly probationUntilMs: number | undefined
-  readonly isPassedOver: boolean
-}
-
-/** A turn of the current height. It is judged with the block, whose size may explain its waits. */
-export interface EndedTurn {
-  readonly tookMs: number
-  readonly waitedMs: number
-  readonly ownMs: number
-  /** Whether the group has left the view before the leader has proposed anything. */
-  readonly isMissed: boolean
-}
 
 const NO_RECORD: LeaderRecord = {
   turnMs: undefined,

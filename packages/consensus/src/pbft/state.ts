@@ -7,8 +7,7 @@ import type { Committee } from '../committee.ts'
 import type { VoteBinding } from './binding.ts'
 import type { Proposal, SignedBody, VoteKind } from './messages.ts'
 import type { CompleteProposal } from './proposal.ts'
-import type { EndedTurn, LeaderRecord } from './slow-leaders.ts'
-import type { Parent, Turn } from './turn.ts'
+import type { EndedTurn, LeaderRecord, Parent, Turn } from './turn-state.ts'
 
 /** The last committed block. */
 export interface Head {

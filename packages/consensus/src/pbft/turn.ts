@@ -8,40 +8,8 @@ import { EVIDENCE_MS } from '../sealer/policy.ts'
 import { type Draft, update } from './draft.ts'
 import type { VoteKind } from './messages.ts'
 import { consensusHeight, type PbftState } from './state.ts'
+import type { Owed, Parent, Turn } from './turn-state.ts'
 import { voteOf, votesForRound } from './votes.ts'
-
-/** What this node cannot go on without, and only the leader has. */
-interface Owed {
-  readonly what: 'proposal' | 'transactions' | VoteKind
-  /** The number of sign votes. A commit vote is owed only from the last of them, for which the leader may have waited. */
-  readonly signs: number
-  /** When it is due, which may be in the future. */
-  readonly sinceMs: number
-}
-
-/** The turn of the leader of the current view. */
-export interface Turn {
-  readonly startMs: number
-  /** Since when the turn has work; `undefined` in an idle group. */
-  readonly busySinceMs: number | undefined
-  readonly owed: Owed | undefined
-  /** The finished waits for the leader. */
-  readonly waitedMs: number
-  /** The part of those waits in which the leader could have had the last block. */
-  readonly ownMs: number
-  /** Whether the leader has sent an empty proposal. */
-  readonly isPassed: boolean
-}
-
-/** The last block, if this node has decided it by votes. */
-export interface Parent {
-  readonly proposer: number
-  readonly committedAtMs: number
-  /** When the commit vote of each sealer has arrived, and at the earliest {@link committedAtMs}. */
-  readonly votedAtMs: ReadonlyMap<number, number>
-  /** The same for the block before. A sealer is `in step` if that vote had come by the commit of the last block. */
-  readonly earlierAtMs: ReadonlyMap<number, number | 'in step'>
-}
 
 export function newTurn(startMs: number): Turn {
   return {

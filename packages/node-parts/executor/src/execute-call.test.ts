@@ -21,7 +21,7 @@ const PLACE: WorldPlace = {
 const componentsOf = (run: (host: VmHost) => void): WorldComponents => ({
   suite: stub(),
   accounts: () => stub({ hasCode: () => true }),
-  native: stub({ open: () => ({ isNative: () => false }) }),
+  native: stub({ open: () => ({ isNative: () => false, isCustom: () => false }) }),
   ethereum: stub(),
   isFreeStorage: false,
   vm: { name: 'test', start: (_, __, host) => stub({ run: () => run(host) }) },

@@ -21,6 +21,7 @@ import type { FrameEnd, World } from './world.ts'
 
 const NO_NATIVE_CONTRACTS: NativeSession = {
   isNative: () => false,
+  isCustom: () => false,
   call: () => ({ type: 'failed', text: 'there are no native contracts' }),
   criticalFields: () => undefined,
   openConflicts: () => {},

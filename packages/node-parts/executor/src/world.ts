@@ -146,7 +146,7 @@ export interface GasCharging {
 
 /** Tells the deadline of a read-only call that custom code follows, so that the call can move to a thread on which it may be ended. */
 export function announceNativeCall({ deadline, native }: World, address: Address): void {
-  if (deadline !== undefined && native.isCustom?.(address) === true) deadline.check(Infinity)
+  if (deadline !== undefined && native.isCustom(address)) deadline.check(Infinity)
 }
 
 /** Encodes an ASCII error message as the output of a receipt: `Error(string)`, or nothing on old chains. */

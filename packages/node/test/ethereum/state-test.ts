@@ -86,6 +86,7 @@ const GENESIS = genesisHeader({
 const NO_NATIVE: NativeContracts = {
   open: () => ({
     isNative: () => false,
+    isCustom: () => false,
     call: () => ({ type: 'failed', text: '' }),
     criticalFields: () => undefined,
     openConflicts: () => {},

@@ -77,7 +77,7 @@ describe('a transaction above the limit of work', () => {
     expect(sealerOf(group, []).take(completeProposal(proposal, suite))?.hash).toEqual(hash)
   })
 
-  it('is dropped by a sealer after eight proposals without a quorum', async () => {
+  it('is not dropped by one sealer, however many proposals with it get no quorum', async () => {
     const group = await open()
     const dropped: string[] = []
     const sealer = sealerOf(group, dropped)
@@ -87,8 +87,7 @@ describe('a transaction above the limit of work', () => {
       const header = { ...block.header, timestamp: block.header.timestamp + BigInt(view) }
       return sealer.attempt(completeProposal({ ...block, header }, suite), {})
     })
-    expect(refusals.findIndex((one) => one !== undefined)).toBe(8)
-    expect(dropped).toEqual([heavy.hashText])
+    expect([refusals.filter((one) => one !== undefined), dropped]).toEqual([[], []])
   })
 
   it('ends its block', async () => {

@@ -8,6 +8,7 @@ import { join } from 'node:path'
 import { setImmediate, setTimeout } from 'node:timers/promises'
 import { type Clock, monotonicClock, recordOf } from '@bcos-ts/common/internal'
 
+/** The name of the folder with the notes about damage. */
 export const DAMAGE_FOLDER = '.damage'
 /** The subject of damaged rows, whose file is not known. */
 export const ROWS = 'rows'

@@ -4,7 +4,7 @@
  */
 import { type Transaction, TransactionStatus } from '@bcos-ts/protocol'
 import { progressBoundMs } from '@bcos-ts/testing/simulator'
-import type { EpisodesInit } from './episodes.ts'
+import type { EpisodesInit } from './episodes-init.ts'
 
 /** A block on which sealers disagree fails once for each halving, and each failure takes a round. */
 const ROUNDS_PER_HALVING = 2

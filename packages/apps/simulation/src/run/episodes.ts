@@ -8,38 +8,17 @@ import {
   type Transaction,
   TRANSACTION_BYTES_MAX,
 } from '@bcos-ts/protocol/internal'
-import type { ConsensusEngine } from '@bcos-ts/protocol/ports'
 import {
   CopyCounter,
   drawIdleMs,
-  type Prng,
   progressBoundMs,
-  type SimulatedCluster,
-  type Site,
   transferMs,
   trySlowMembers,
 } from '@bcos-ts/testing/simulator'
-import type { Checker } from '../checker.ts'
 import { hasBlocks, kindOf } from '../model/trace.ts'
-import type { Clients } from './clients.ts'
 import { runDefects } from './defect-episode.ts'
-import type { GroupMessage, Machine } from './machine.ts'
-
-export interface EpisodesInit {
-  readonly cluster: SimulatedCluster<GroupMessage, Machine>
-  readonly site: Site
-  readonly prng: Prng
-  readonly clients: Clients
-  /** The checker of the first group, which gets the values. */
-  readonly checker: Checker
-  readonly honest: readonly number[]
-  /** The number of honest machines that may be down while the others are a quorum. */
-  readonly spare: number
-  /** The time that dishonest members may add to a deadline; 0 without any. */
-  readonly liarsMs: number
-  readonly engine: ConsensusEngine['type']
-  readonly onFault: (kind: string) => void
-}
+import type { EpisodesInit } from './episodes-init.ts'
+import type { GroupMessage } from './machine.ts'
 
 const SMALL_BYTES = 64
 /** Room for the other fields of a transaction. */

@@ -4,7 +4,6 @@
  */
 import type { Address, HashText, NodeId } from '../primitives.ts'
 import type { Transaction } from '../transaction.ts'
-import type { Hazard } from './executor.ts'
 
 /**
  * Why a transaction has no result that sealers share. `differentResults`: they compute different ones. `exception`: its
@@ -12,7 +11,8 @@ import type { Hazard } from './executor.ts'
  */
 export type Defect = 'differentResults' | 'exception' | 'timeout'
 
-export function isDefect(hazard: Hazard | undefined): hazard is Defect {
+/** Whether the reason for which sealers refuse a transaction is a defect. */
+export function isDefect(hazard: string | undefined): hazard is Defect {
   return hazard === 'differentResults' || hazard === 'exception' || hazard === 'timeout'
 }
 

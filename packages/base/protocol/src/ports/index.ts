@@ -24,6 +24,7 @@ export type {
 } from './consensus-engine.ts'
 export type { ConsensusProgress } from './consensus-progress.ts'
 export * from './deadline.ts'
+export type { Defect, DefectiveTransaction } from './defects.ts'
 export type { BlockExecutor, ExecutedBlock } from './executor.ts'
 export type { GroupEntrance } from './group-entrance.ts'
 export type { GroupService, NodeService, TransactionTimes } from './group-service.ts'

@@ -108,7 +108,7 @@ export interface NativeSession {
   readonly gate?: GroupGate
   isNative(address: Address): boolean
   /** Whether the address has a custom contract. Its code may never check a deadline. */
-  isCustom?(address: Address): boolean
+  isCustom(address: Address): boolean
   /**
    * Whether this call would use the rights of the origin to change settings, roles or permissions. It leaves no trace.
    * Managing a contract that the transaction has created, which `isNew` tells, does not count.

@@ -2,7 +2,7 @@
  * The waiting Ethereum transactions of each sender, by nonce (protocol/ethereum §3).
  * @module
  */
-import type { Address, Transaction } from '@bcos-ts/protocol'
+import type { Address, Block, CryptoSuite, Transaction } from '@bcos-ts/protocol'
 
 /** Default limit for the transactions of one sender that wait after a nonce gap. */
 const AHEAD_DEFAULT = 512
@@ -11,6 +11,11 @@ const AHEAD_DEFAULT = 512
  * Accounts cost nothing, so such transactions could otherwise fill the pool.
  */
 const GAPPED_MAX = 8192
+/** After a block, the nonces of this many senders outside of it are read too, because an EIP-7702 delegation can raise them. */
+const OTHER_SENDERS = 256
+
+/** Reads the nonce of an account on the chain. */
+export type CounterOf = (sender: Address) => bigint
 
 /** A waiting transaction. */
 export interface Queued {
@@ -131,6 +136,38 @@ export class SenderQueues {
       const later = queue.byNonce.get(queue.next - 1n)
       if (later !== undefined) this.#gapped.add(later)
     }
+  }
+
+  /**
+   * The transaction to seal in the place of `queued`: the one with its sender's next nonce, whenever it arrived. `counters` has the next
+   * nonces of the block so far.
+   */
+  nextInPlaceOf(
+    queued: Queued,
+    counters: Map<Address, bigint>,
+    counterOf: CounterOf,
+  ): Transaction | undefined {
+    if (this.isGapped(queued)) return undefined
+    const { sender } = queued
+    const nonce = counters.get(sender) ?? counterOf(sender)
+    const next = this.get(sender, nonce)
+    counters.set(sender, next === undefined ? nonce : nonce + 1n)
+    return next?.transaction
+  }
+
+  /** Updates the queues after a block. Returns the transactions whose nonces are now used, which the caller must remove. */
+  updateAfter(
+    { transactions }: Block,
+    suite: CryptoSuite,
+    counterOf: CounterOf,
+  ): readonly Queued[] {
+    if (this.isEmpty) return []
+    const senders = new Set(this.someSenders(OTHER_SENDERS))
+    for (const transaction of transactions) {
+      const sender = transaction.sender(suite)
+      if (sender !== undefined && this.has(sender)) senders.add(sender)
+    }
+    return [...senders].flatMap((sender) => this.update(sender, counterOf(sender)))
   }
 
   /** Records an account's nonce after a block. Returns its transactions with used nonces, which the caller must remove. */

@@ -28,7 +28,7 @@ import type { Fingerprint } from './nonce-segment.ts'
 import { NonceWindow } from './nonce-window.ts'
 import { isSealerRefusal, PoolResult, SEALER_REFUSALS } from './results.ts'
 import { SealerRefusals } from './sealer-refusals.ts'
-import { type Queued, SenderQueues } from './sender-queues.ts'
+import { type CounterOf, type Queued, SenderQueues } from './sender-queues.ts'
 import { standingOf } from './sender-rules.ts'
 import type { Share } from './shares/share.ts'
 import { Shares } from './shares/shares.ts'
@@ -40,8 +40,6 @@ import { type OutcomeListener, tell, Waiting } from './waiting.ts'
 
 /** A larger step between two readings of the clock counts as a manual change, which must not expire transactions. */
 const LEAP_MAX_MS = 60_000
-/** After a block, the nonces of this many senders outside of it are read too, because an EIP-7702 delegation can raise them. */
-const OTHER_SENDERS = 256
 /** Address prefix of native contracts. A full pool still examines calls to them, because they may be administrative votes. */
 const NATIVE = '0'.repeat(36)
 
@@ -74,6 +72,7 @@ class MemoryTxPool implements RunningTxPool {
   readonly #time: Clock
   readonly #dropped: Dropped
   readonly #refusals: SealerRefusals
+  readonly #counterOf: CounterOf = (sender) => this.#ethereum.accountOf(sender).nonce
   #added: readonly { readonly listener: Parameters<TxPool['onAdded']>[0] }[] = []
   readonly #unsubscribe: () => void
   #stopSweeping: (() => void) | undefined
@@ -178,7 +177,7 @@ class MemoryTxPool implements RunningTxPool {
   }
 
   nextNonce(account: Address): bigint {
-    return this.#queues.nextNonce(account, this.#ethereum.accountOf(account).nonce)
+    return this.#queues.nextNonce(account, this.#counterOf(account))
   }
 
   pending(limit: number = this.#waiting.count): readonly Transaction[] {
@@ -224,7 +223,9 @@ class MemoryTxPool implements RunningTxPool {
         whyStale(this.#expiry, slot, height, nowMs) ?? whyUnable(this.#expiry, slot, nowMs)
       if (reason !== undefined) return void stale.set(slot, [waiting.transaction(slot), reason])
       const queued = waiting.extras(slot)?.queued
-      const next = queued ? this.#nextInPlaceOf(queued, counters) : waiting.transaction(slot)
+      const next = queued
+        ? this.#queues.nextInPlaceOf(queued, counters, this.#counterOf)
+        : waiting.transaction(slot)
       if (next && batch?.has(next.hashText) === false) return undefined
       return next && except.size > 0 && except.has(next.hashText) ? undefined : next
     }
@@ -256,7 +257,7 @@ class MemoryTxPool implements RunningTxPool {
   /** Removes the transactions of a block. Returns the hash of a waiting one whose nonce the block used for another account. */
   #remove(block: Block, blockHash: Uint8Array): HashText | undefined {
     let displaced: HashText | undefined
-    const used = this.#updateQueues(block)
+    const used = this.#queues.updateAfter(block, this.#components.suite, this.#counterOf)
     for (let index = 0; index < block.transactions.length; index++) {
       const transaction = block.transactions[index]!
       const slot = this.#waiting.slotOf(transaction)
@@ -380,7 +381,7 @@ class MemoryTxPool implements RunningTxPool {
     if (share !== undefined) this.#shares?.add(slot, share, fee)
     if (queued === undefined) return
     this.#waiting.openExtras(slot).queued = queued
-    const replaced = this.#queues.add(queued, this.#ethereum.accountOf(queued.sender).nonce)
+    const replaced = this.#queues.add(queued, this.#counterOf(queued.sender))
     if (replaced !== undefined) this.#drop(replaced.transaction)
     this.#dropExcess()
   }
@@ -403,29 +404,6 @@ class MemoryTxPool implements RunningTxPool {
   #refusalOfKnown(transaction: Transaction, ofWaiting: ImportResult): ImportResult | undefined {
     if (this.#waiting.slotOf(transaction) !== NO_SLOT) return ofWaiting
     return this.#dropped.isEmpty ? undefined : this.#dropped.refusalOf(transaction.hashText)
-  }
-
-  /** The Ethereum transaction to seal in the place of `queued`: the one with its sender's next nonce, whenever it arrived. */
-  #nextInPlaceOf(queued: Queued, counters: Map<Address, bigint>): Transaction | undefined {
-    if (this.#queues.isGapped(queued)) return undefined
-    const { sender } = queued
-    const nonce = counters.get(sender) ?? this.#ethereum.accountOf(sender).nonce
-    const next = this.#queues.get(sender, nonce)
-    counters.set(sender, next === undefined ? nonce : nonce + 1n)
-    return next?.transaction
-  }
-
-  /** Updates the queues of Ethereum senders after a block. Returns the transactions whose nonces are now used. */
-  #updateQueues({ transactions }: Block): readonly Queued[] {
-    if (this.#queues.isEmpty) return []
-    const senders = new Set(this.#queues.someSenders(OTHER_SENDERS))
-    for (const transaction of transactions) {
-      const sender = transaction.sender(this.#components.suite)
-      if (sender !== undefined && this.#queues.has(sender)) senders.add(sender)
-    }
-    return [...senders].flatMap((sender) =>
-      this.#queues.update(sender, this.#ethereum.accountOf(sender).nonce),
-    )
   }
 
   /**
