@@ -28,6 +28,7 @@ import { differingVotes } from '../pbft/split-votes.ts'
 import { isEmpty, type PbftEffect, type PbftEvent, type PbftState } from '../pbft/state.ts'
 import { headEvent } from './chain-view.ts'
 import type { Executions } from './executions.ts'
+import { handOverPacket } from './hand-over.ts'
 import type { PbftHost, PbftOptions } from './host.ts'
 import { lockProofPacket } from './lock-proofs.ts'
 import type { MissingTransactions } from './missing-transactions.ts'
@@ -103,6 +104,8 @@ export class Effects {
         return this.#sendLockProof(effect, state)
       case 'commit':
         return this.#commit(effect, state)
+      case 'handOver':
+        return this.#handOver(effect, state)
       case 'timedOut':
         return this.#timedOut(effect, state)
       default:
@@ -324,6 +327,16 @@ export class Effects {
     )
     const proof = commitProofOf(proposal.hash, said, committee.quorum)
     return proof && encodeCommitProof(proof)
+  }
+
+  #handOver({ to, isDeciding }: Effect<'handOver'>, state: PbftState): PbftEvent | undefined {
+    const { host, outgoing, clock, isBcosTsPeer } = this.#init
+    const leader = state.committee.sealers[to] ?? ''
+    const packet = isBcosTsPeer(leader) ? handOverPacket(host.pool, state, isDeciding) : undefined
+    if (packet === undefined)
+      return isDeciding ? { type: 'excused', nowMs: clock.nowMs() } : undefined
+    outgoing.send(leader, PbftPacketType.handOver, packet)
+    return undefined
   }
 
   #timedOut(effect: Effect<'timedOut'>, state: PbftState): undefined {

@@ -21,6 +21,7 @@ import { createSyncedBlocks, type SyncedBlocks } from '../synced-blocks/synced-b
 import { AnswerBudget } from './answer-budget.ts'
 import { headEvent, stateAtRest, viewChain } from './chain-view.ts'
 import { reportDisagreement } from './disagreement.ts'
+import { receiveHandOver } from './hand-over.ts'
 import { PBFT_DEFAULTS, type PbftHost, type PbftOptions } from './host.ts'
 import { Inbox, type Incoming } from './inbox.ts'
 import { readPacket } from './incoming.ts'
@@ -28,7 +29,7 @@ import { Outgoing } from './outgoing.ts'
 import { lateEvent, poolEvent } from './pace-events.ts'
 import { progressOf } from './progress.ts'
 import { cppSealerReporter, reportAccepted, reportCommit, reportDropped } from './report.ts'
-import { assembleParts, beginHeight, releaseEarlyVotes, type Running } from './running.ts'
+import { assembleParts, beginHeight, releaseEarlyMessages, type Running } from './running.ts'
 import type { Sealing } from './sealing.ts'
 import type { BuiltInEngine, Standing } from './standing.ts'
 import { defectsOf, noteActivity, statusOf } from './status.ts'
@@ -174,7 +175,7 @@ export class PbftDriver implements BuiltInEngine {
         if (sealer.isWorthTrying(running.state) || this.#poolEvent(running)) this.#tick()
       }),
     ]
-    const ofHeight = { faulty: new Set<number>(), earlyVotes: new Map<string, Incoming>() }
+    const ofHeight = { faulty: new Set<number>(), earlyMessages: new Map<string, Incoming>() }
     return { ...parts, ...ofHeight, state, txCountLimit, sealAtMs: Infinity, subscriptions }
   }
 
@@ -350,6 +351,8 @@ export class PbftDriver implements BuiltInEngine {
         return this.#onRequest(running, message.payload, from)
       case PbftPacketType.transactions:
         return this.#onAnswer(running, message.payload, from)
+      case PbftPacketType.handOver:
+        return this.#read(() => receiveHandOver(this.#host, running, { message, from }))
       case PbftPacketType.wantedPrepare:
         if (this.#outgoing.isRelayed) await this.#onPacket(running, { message, from }, index)
         return
@@ -387,7 +390,7 @@ export class PbftDriver implements BuiltInEngine {
       if (late !== undefined) await this.#submit(running, late)
       return
     }
-    if ('earlyKey' in reading) return void running.earlyVotes.set(reading.earlyKey, incoming)
+    if ('earlyKey' in reading) return void running.earlyMessages.set(reading.earlyKey, incoming)
     if ('lock' in reading) {
       running.transactions.requestForLock(reading.lock, index, from)
       return
@@ -455,7 +458,8 @@ export class PbftDriver implements BuiltInEngine {
       // The connections must be reported again, because a new committee has other ones.
       this.#arePeersDue = true
     }
-    if (event.type === 'executed' || event.type === 'head') releaseEarlyVotes(running, this.#inbox)
+    if (event.type === 'executed' || event.type === 'head')
+      releaseEarlyMessages(running, this.#inbox)
     running.state = transition.state
     return transition
   }

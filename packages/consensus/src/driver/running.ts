@@ -26,8 +26,8 @@ export interface Running {
   sealAtMs: number
   /** Sealers that sent a message at this height that only a malicious node sends. */
   readonly faulty: Set<number>
-  /** Forwarded votes that wait for this node's execution, by sender, author, kind and height. */
-  readonly earlyVotes: Map<string, Incoming>
+  /** Forwarded votes that wait for this node's execution, by sender, author, kind and height, and each sender's hand-over for a later height. */
+  readonly earlyMessages: Map<string, Incoming>
   readonly subscriptions: readonly (() => void)[]
 }
 
@@ -69,8 +69,8 @@ export function beginHeight(running: Running, { head, txCountLimit }: ChainView)
   running.faulty.clear()
 }
 
-/** Puts the votes that waited for an execution back into the inbox. Each is then counted, dropped or kept again. */
-export function releaseEarlyVotes({ earlyVotes }: Running, inbox: Inbox): void {
-  for (const incoming of earlyVotes.values()) inbox.push(incoming)
-  earlyVotes.clear()
+/** Puts the messages that waited for an execution or a block back into the inbox. Each is then used, dropped or kept again. */
+export function releaseEarlyMessages({ earlyMessages }: Running, inbox: Inbox): void {
+  for (const incoming of earlyMessages.values()) inbox.push(incoming)
+  earlyMessages.clear()
 }

@@ -127,8 +127,13 @@ export class ValuePool {
     return this.#added.on((transaction) => listener(transaction, undefined))
   }
 
-  /** Does nothing, because the engine keeps the values that it has requested for a proposal. */
-  import(): ImportResult {
+  /** Adds a bundle that a member other than its author may have sent. It never replaces a waiting one. */
+  import(transaction: Transaction): ImportResult {
+    try {
+      if (isBundle(transaction) && this.#addBundle(transaction)) this.#added.emit(transaction)
+    } catch (error) {
+      if (!isBcosError(error)) throw error
+    }
     return { status: 0, reason: '' }
   }
 
@@ -162,11 +167,12 @@ export class ValuePool {
     return batch.every((one) => this.#isValid(one)) ? undefined : 'a bundle is invalid'
   }
 
-  #addBundle(transaction: Transaction, from: NodeId): boolean {
+  #addBundle(transaction: Transaction, from?: NodeId): boolean {
     const bundle = this.#init.bundles.read(transaction)
     const distance = this.#distance(bundle)
-    if (bundle.author !== from || distance < 1 || distance > SEQUENCES_AHEAD) return false
-    const place = `${from} ${bundle.sequence}`
+    if (distance < 1 || distance > SEQUENCES_AHEAD) return false
+    const place = `${bundle.author} ${bundle.sequence}`
+    if (from === undefined ? this.#waiting.has(place) : bundle.author !== from) return false
     if (this.#waiting.get(place)?.hashText === transaction.hashText) return false
     if (!this.#isValid(transaction)) return false
     this.#waiting.set(place, transaction)

@@ -15,6 +15,8 @@ export const PbftPacketType = {
   prepareWanted: 5,
   /** Delivers a requested prepare, as a packet with a complete block. */
   wantedPrepare: 6,
+  /** Waiting transactions for a leader. It is sent only between nodes of this implementation. */
+  handOver: 7,
 } as const
 
 /** Content types of an envelope (protocol/pbft §2). Peers ignore types that they do not know. */

@@ -5,6 +5,7 @@
  */
 import { leaderOf } from '../committee.ts'
 import { needsCppSealers } from './cpp-sealers.ts'
+import { type Draft, update } from './draft.ts'
 import type { PbftState, Round } from './state.ts'
 import type { EndedTurn, LeaderRecord } from './turn-state.ts'
 import { turnUntil, waitedUpMs } from './turn.ts'
@@ -19,8 +20,8 @@ const EXCESS_MS_MAX = 3000
 const LATE_TURNS_MAX = 8
 /** A leader that lags shows that the cause is its own by taking this share of the allowed time for a step that depends on nobody else. */
 const OWN_SHARE = 1 / 4
-/** Synchronisation brings a leader the blocks that were kept from it within this time, so a longer wait is always its own. */
-const SYNC_MS = 2000
+/** A silent leader for which this node has waited less than this was skipped, and had no turn. */
+const SKIPPED_MS = 2000
 /** One in so many turns of a slow leader is a trial. The number of the turn decides, so all sealers choose the same ones. */
 const TRIAL_EVERY = 8
 /** For this time after a leader was found slow, it gets only the allowed time in a turn. */
@@ -86,14 +87,31 @@ export function passOverDeadlineMs(state: PbftState): number {
   return waitedUpMs(state, allowedMs(state, leaders, leader) + blockMs(state, round))
 }
 
+/**
+ * Sends waiting transactions to a leader that owes its proposal and was late before, so that a verdict never rests on a turn without work.
+ * While any sealer is on probation, every leader gets some, because that sealer may also be slow as a relay of gossip.
+ */
+export function handOver(draft: Draft): void {
+  const { state, nowMs } = draft
+  const { committee, view, head, leaders, turn, cppSealers } = state
+  if (turn.owed?.what !== 'proposal' || turn.handOver !== 'none') return
+  const to = leaderOf(committee, view, head.number)
+  const { excessMs, lateTurns, probationUntilMs } = leaders.get(to) ?? NO_RECORD
+  const isDeciding = excessMs > 0 || lateTurns > 0 || probationUntilMs !== undefined
+  if (!isDeciding && !leaders.values().some((one) => one.probationUntilMs !== undefined)) return
+  if (cppSealers.has(to) || nowMs >= passOverDeadlineMs(state)) return
+  update(draft, { turn: { ...turn, handOver: 'sent' } })
+  draft.effects.push({ type: 'handOver', to, isDeciding })
+}
+
 /** The turns of this height with the present one. Absent leaders have their own rules, and C++ nodes their own pace. */
 export function withEndedTurn(state: PbftState, nowMs: number): PbftState['endedTurns'] {
   const { committee, view, head, endedTurns, round, links, hanging } = state
   const leader = leaderOf(committee, view, head.number)
   const { busySinceMs, waitedMs, ownMs, isPassed } = turnUntil(state, nowMs)
-  const isSkipped = hanging.has(leader) && waitedMs < SYNC_MS
+  const isSkipped = hanging.has(leader) && waitedMs < SKIPPED_MS
   const isAbsent = round === undefined && (links.get(leader)?.isUp === false || isSkipped)
-  if (busySinceMs === undefined || isAbsent) return endedTurns
+  if (busySinceMs === undefined || isAbsent || state.turn.handOver === 'failed') return endedTurns
   const isMissed = round === undefined && !isPassed
   return new Map(endedTurns).set(leader, { tookMs: nowMs - busySinceMs, waitedMs, ownMs, isMissed })
 }
@@ -135,7 +153,7 @@ function judged(
   terms: { readonly allowed: number; readonly explainedMs: number; readonly nowMs: number },
 ): Partial<LeaderRecord> {
   const { allowed, explainedMs, nowMs } = terms
-  const isOwn = Math.max(ownMs, record.echoMs) > OWN_SHARE * allowed || waitedMs > SYNC_MS
+  const isOwn = Math.max(ownMs, record.echoMs) > OWN_SHARE * allowed
   const overMs = Math.min((isOwn ? waitedMs : 0) - explainedMs, EXCESS_MS_MAX) - allowed
   // An honest sealer has given up a missed turn. Counting it lets this node follow a verdict whose reasons it no longer sees.
   const isLate = overMs > 0 || isMissed

@@ -246,6 +246,11 @@ interface StoredEvent extends Timed {
   readonly type: 'stored'
 }
 
+/** A `handOver` effect has found no transaction to send. */
+interface ExcusedEvent extends Timed {
+  readonly type: 'excused'
+}
+
 interface TimerEvent extends Timed {
   readonly type: 'timer'
 }
@@ -264,6 +269,7 @@ export type PbftEvent =
   | LateEvent
   | PoolEvent
   | StoredEvent
+  | ExcusedEvent
   | TimerEvent
 
 /**
@@ -333,6 +339,8 @@ export type PbftEffect =
       /** Votes of a quorum, ascending by index. */
       readonly commits: readonly Vote[]
     }
+  /** Sends the leader some waiting transactions. `isDeciding`: this turn counts towards a verdict on it. */
+  | { readonly type: 'handOver'; readonly to: number; readonly isDeciding: boolean }
   /** A failed view, in contrast to the leader change of an idle group. */
   | {
       readonly type: 'timedOut'

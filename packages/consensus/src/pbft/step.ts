@@ -21,7 +21,7 @@ import {
   retryFuture,
   takeUpEarly,
 } from './round.ts'
-import { passOverDeadlineMs, recordsAfterBlock } from './slow-leaders.ts'
+import { handOver, passOverDeadlineMs, recordsAfterBlock } from './slow-leaders.ts'
 import {
   consensusHeight,
   type DurableVotes,
@@ -144,6 +144,8 @@ function apply(draft: Draft, event: Exclude<PbftEvent, { type: 'head' | 'pool' }
       return onLate(draft, event)
     case 'stored':
       return onStored(draft)
+    case 'excused':
+      return update(draft, { turn: { ...draft.state.turn, handOver: 'failed' } })
     case 'timer':
       return onTimer(draft)
     default:
@@ -249,4 +251,5 @@ function settle(draft: Draft): void {
   }
   concludeVotes(draft)
   watchTurn(draft)
+  handOver(draft)
 }

@@ -25,6 +25,8 @@ export interface Turn {
   readonly ownMs: number
   /** Whether the leader has sent an empty proposal. */
   readonly isPassed: boolean
+  /** Whether this node has sent the leader waiting transactions. `failed`: it had none to send, so the turn shows nothing. */
+  readonly handOver: 'none' | 'sent' | 'failed'
 }
 
 /** The last block, if this node has decided it by votes. */

@@ -19,6 +19,7 @@ export function newTurn(startMs: number): Turn {
     waitedMs: 0,
     ownMs: 0,
     isPassed: false,
+    handOver: 'none',
   }
 }
 
@@ -115,7 +116,9 @@ export function watchTurn(draft: Draft): void {
     return
   }
   const counted = was !== undefined && isDelivered(state, was) ? turnUntil(state, nowMs) : turn
-  update(draft, { turn: { ...counted, busySinceMs, owed } })
+  // The pool has become empty, so the next work needs its own hand-over.
+  const handOver = isBusy ? turn.handOver : 'none'
+  update(draft, { turn: { ...counted, busySinceMs, owed, handOver } })
 }
 
 /** Begins the wait for a vote anew, because the time of this node's own write is not that of the leader. */

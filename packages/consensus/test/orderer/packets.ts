@@ -10,6 +10,11 @@ import { PacketId, PbftPacketType, type SignedBody } from '../../src/pbft/messag
 /** The type of a message and the tag of its log. */
 const HEAD_BYTES = 9
 const KINDS = ['proposal', 'sign', 'commit', 'viewChange'] as const
+const VALUE_TYPES: ReadonlySet<number> = new Set([
+  OrdererMessage.value,
+  OrdererMessage.valueOffer,
+  PbftPacketType.handOver,
+])
 
 export interface Packet extends Pick<SignedBody, 'height' | 'view' | 'index'> {
   readonly kind: (typeof KINDS)[number]
@@ -25,7 +30,7 @@ export function packetIn(message: Uint8Array): Packet | undefined {
 
 export function kindOf(message: Uint8Array): MessageKind | undefined {
   const type = typeOf(message)
-  if (type === OrdererMessage.value || type === OrdererMessage.valueOffer) return 'value'
+  if (VALUE_TYPES.has(type)) return 'value'
   const kind = packetIn(message)?.kind
   return kind === 'viewChange' ? undefined : kind
 }

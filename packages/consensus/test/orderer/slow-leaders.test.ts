@@ -3,6 +3,7 @@ import { createLogger } from '@bcos-ts/common'
 import { Group } from '@bcos-ts/fixtures/consensus/orderer/group'
 import { HEALTHY_LINKS } from '@bcos-ts/testing/internal/simulator'
 import { describe, expect, it } from 'vitest'
+import { OrdererMessage, typeOf } from '../../src/ordering/messages.ts'
 import { kindOf, type Packet, packetIn } from './packets.ts'
 
 const ODD = 3
@@ -148,7 +149,7 @@ describe('a slow leader', () => {
     async (setting, pauseMs) => {
       const high: string[] = []
       for (const fault of [slowDisk, lateProposals, lateMessages]) {
-        for (const ms of [30, 70, 250, 1400]) {
+        for (const ms of [30, 70, 250, 1400, 4000]) {
           const { ratio } = await compare(fault(ms), setting, pauseMs)
           if (ratio > 1.5) high.push(`${fault.name} ${ms}: ${ratio.toFixed(2)}`)
         }
@@ -193,9 +194,27 @@ describe('a quick leader', () => {
       await group.meanMs(1)
       attack(group)
       await group.meanMs(12)
-      await group.meanMs(3)
+      // A leader may have passed its first turn just before, while the group was idle.
+      await group.meanMs(1 + 3)
       expect(group.warnings.filter((one) => !one.endsWith('names 3'))).toEqual([])
       expect(Math.min(...group.proposed.slice(0, ODD))).toBeGreaterThanOrEqual(3)
+    },
+  )
+
+  it.each([0, 1, 2].flatMap((victim) => [20, 100_000].map((bytes) => [victim, bytes])))(
+    'keeps its turns if the only author keeps its values from %i, with %i bytes each',
+    async (victim, bytes) => {
+      const group = new WatchedGroup()
+      await group.meanMs(1)
+      const isKept = (message: Uint8Array): boolean =>
+        kindOf(message) === 'value' || typeOf(message) === OrdererMessage.fragment
+      group.cluster.network.drop(
+        ({ from, to, message }) => from === ODD && to === victim && isKept(message),
+      )
+      for (let i = 0; i < 36; i++)
+        await group.outcome(group.machine(ODD).orderer.order(new Uint8Array(bytes).fill(i)))
+      expect(group.log).toHaveLength(40)
+      expect(group.warnings.filter((one) => !one.endsWith('names 3'))).toEqual([])
     },
   )
 

@@ -32,6 +32,7 @@ export function describeMessage(message: ModelMessage, isRaft = false): string {
   if (!isConsensusFrame(message) && !isRaftFrame) return describeSync(payload)
   if (packetType === PbftPacketType.requestTransactions) return 'request transactions'
   if (packetType === PbftPacketType.transactions) return 'transactions'
+  if (packetType === PbftPacketType.handOver) return 'waiting transactions'
   try {
     return isRaft || isRaftFrame ? describeRaft(payload) : describePacket(payload)
   } catch (error) {
@@ -75,6 +76,7 @@ export function kindOf(message: ModelMessage): MessageKind | undefined {
   if (message.kind !== 'p2p') return undefined
   if ((message.protocolId & 0xffff) === P2pModule.sync)
     return TRANSACTION_TYPES.has(message.payload[0]) ? 'value' : undefined
+  if (isConsensusFrame(message) && message.packetType === PbftPacketType.handOver) return 'value'
   if (isConsensusFrame(message) && message.packetType >= PbftPacketType.prepareMention)
     return 'proposal'
   return envelopeOf(message)?.packetId === PacketId.prepare ? 'proposal' : voteKindOf(message)
