@@ -24,6 +24,8 @@ export class ModelNetwork implements P2pNetwork {
   readonly #handlers = new Map<number, (message: P2pMessage, from: NodeId) => void>()
   readonly #changes = new Emitter<Change>()
   readonly #connected = new Set<NodeId>()
+  /** Peers that {@link peers} has shown in another state than the listeners know. They get a change even if that state does not last. */
+  readonly #unannounced = new Set<NodeId>()
   #isWatching = false
 
   /** `ids`: node ids by machine index in the simulated network. */
@@ -64,8 +66,11 @@ export class ModelNetwork implements P2pNetwork {
   }
 
   peers(): readonly PeerInfo[] {
-    return [...this.#machines.keys()]
-      .filter((id) => id !== this.self && this.isConnected(id))
+    const others = [...this.#machines.keys()].filter((id) => id !== this.self)
+    for (const id of others)
+      if (this.isConnected(id) !== this.#connected.has(id)) this.#unannounced.add(id)
+    return others
+      .filter((id) => this.isConnected(id))
       .map((nodeId) => ({ nodeId, endpoint: '', agency: '', nodeName: '', topics: [] }))
   }
 
@@ -107,7 +112,8 @@ export class ModelNetwork implements P2pNetwork {
     const changes: Change[] = []
     for (const nodeId of this.#machines.keys()) {
       const isConnected = nodeId !== this.self && this.isConnected(nodeId)
-      if (isConnected !== this.#connected.has(nodeId)) changes.push({ nodeId, isConnected })
+      if (this.#unannounced.delete(nodeId) || isConnected !== this.#connected.has(nodeId))
+        changes.push({ nodeId, isConnected })
     }
     for (const { nodeId, isConnected } of changes) {
       if (isConnected) this.#connected.add(nodeId)

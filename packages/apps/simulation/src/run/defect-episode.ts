@@ -35,8 +35,8 @@ export async function runDefects(init: EpisodesInit): Promise<void> {
 
   // One bound of progress covers a block with all its steps, and three timeouts.
   const stepMs = progressBoundMs(site, 0) + liarsMs
-  const roundsMs =
-    (stepMs - progressBoundMs({ ...site, delayMs: [0], disks: [] }, 0)) * ROUNDS_PER_HALVING
+  const instant = { ...site, delayMs: [0], disks: [{ latencyMs: { min: 0, max: 0 } }] }
+  const roundsMs = (stepMs - progressBoundMs(instant, 0)) * ROUNDS_PER_HALVING
   const boundMs = stepMs + roundsMs * defective.length * Math.log2(2 * kinds.length)
   const expect = async (isDone: () => boolean, problem: string): Promise<void> => {
     const isOver = (): boolean => checker.violation !== undefined || isDone()
