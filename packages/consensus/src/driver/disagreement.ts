@@ -6,11 +6,13 @@ import { voteBinding } from '../pbft/binding.ts'
 import { differingVotes, largestAgreement } from '../pbft/split-votes.ts'
 import type { PbftState } from '../pbft/state.ts'
 import type { PbftHost } from './host.ts'
+import type { CommitteeRotation } from './variant.ts'
 
 /** Call this with the last state of a view that has ended without a commit. */
 export function reportDisagreement(
   state: PbftState,
   { pool, suite }: Pick<PbftHost, 'pool' | 'suite'>,
+  rotation: CommitteeRotation | undefined,
 ): void {
   const { round, committee } = state
   const block = round?.proposal.block
@@ -22,5 +24,10 @@ export function reportDisagreement(
   )
   // If a quorum agrees on another result, this node is the one that differs.
   if (differing.length === 0 || largestAgreement(state) >= committee.quorum) return
-  pool.suspects?.noteDisagreement(block.transactions, differing.length > committee.maxFaulty)
+  // A due rotation is in every proposal, so no transaction would ever be alone with it counted.
+  const suspects = block.transactions.filter(
+    (one, at) => at > 0 || rotation?.isOfSealer?.(one) !== true,
+  )
+  if (suspects.length > 0)
+    pool.suspects?.noteDisagreement(suspects, differing.length > committee.maxFaulty)
 }

@@ -452,7 +452,8 @@ export class PbftDriver implements BuiltInEngine {
     assertStep(running.state, transition)
     reportAccepted(this.#logger, event, { before: running.state, after: transition.state })
     this.#reportCppSealers(transition.state)
-    if (transition.state.view > running.state.view) reportDisagreement(running.state, this.#host)
+    if (transition.state.view > running.state.view)
+      reportDisagreement(running.state, this.#host, this.#variant?.rotation)
     if (event.type === 'head') {
       beginHeight(running, viewChain(this.#host))
       // The connections must be reported again, because a new committee has other ones.

@@ -9,18 +9,25 @@ import { DEFECTIVE, defectiveContract } from '@bcos-ts/fixtures/node/defective-c
 import { chainContracts } from '@bcos-ts/node'
 import { signTransaction } from '@bcos-ts/protocol'
 import { encodeAbi, selectorOf } from '@bcos-ts/protocol/abi'
+import { withKeys } from '@bcos-ts/protocol/internal/ini'
 import type { SubmissionOutcome } from '@bcos-ts/protocol/internal/ports'
 import { describe, expect, it, onTestFinished } from 'vitest'
 
 const suite = suites.standard
 
-/** Four sealers. `localValues` has what `stamp()` stores on each of them. */
+/** `localValues` has what `stamp()` stores on each sealer. */
 async function start(engine: string, localValues: readonly bigint[] = [1n, 2n, 3n, 4n]) {
   const cluster = new Cluster({
-    size: 4,
-    groups: { 1: [0, 1, 2, 3] },
+    size: localValues.length,
+    groups: { 1: [...localValues.keys()] },
     speed: 4,
-    alterGenesis: (text) => text.replace('consensus_type=pbft', `consensus_type=${engine}`),
+    // With rPBFT, every second block begins with a rotation.
+    alterGenesis: (text) =>
+      withKeys(text, 'consensus', {
+        consensus_type: engine,
+        epoch_sealer_num: '4',
+        epoch_block_num: '2',
+      }),
     contracts: (position) =>
       chainContracts(suites, [defectiveContract(() => localValues[position]!)]),
   })
@@ -120,4 +127,12 @@ describe.each(['pbft', 'raft'])('sealers of %s', (engine) => {
       await expectAllInStep()
     },
   )
+})
+
+it('sealers of rpbft drop a transaction with different results, also while a rotation is due', async () => {
+  const { send, expectAllInStep } = await start('rpbft', [1n, 2n, 3n, 4n, 5n])
+  for (const account of [1, 2, 3]) {
+    expect(await send(account, 'stamp()').outcome).toMatch(DIFFERS)
+    await expectAllInStep()
+  }
 })
