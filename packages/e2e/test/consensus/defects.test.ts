@@ -3,8 +3,9 @@
 import { join } from 'node:path'
 import { standardSuite } from '@bcos-ts/crypto'
 import { bcosTs } from '@bcos-ts/fixtures/cli/run'
-import { DEFECTIVE, defectiveContract } from '@bcos-ts/fixtures/node/defective-contract'
+import { DEFECTIVE } from '@bcos-ts/fixtures/node/defective-contract'
 import { folderOf } from '@bcos-ts/fixtures/packages'
+import { parseAbi } from '@bcos-ts/protocol/abi'
 import { Contract, generateAccount } from '@bcos-ts/sdk'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { startTestChain, type TestChain } from '../support/chain-kit.ts'
@@ -12,13 +13,20 @@ import { allReach, expectEqualBlocks } from '../support/load.ts'
 import { logOf, setKeys } from '../support/node-files.ts'
 
 const MODULE = join(folderOf('fixtures'), 'node', 'defective-parts.ts')
-const contracts = [defectiveContract(() => 0n)]
+const abi = parseAbi([
+  'function count()',
+  'function stamp()',
+  'function recurse(uint256 depth)',
+  'function loop()',
+  'function hang() view',
+])
 
 describe.each(['pbft', 'raft'] as const)('four processes with %s', (consensus) => {
   let chain: TestChain
   /** The contract for a new account, because a sender is paused after a defect. */
   const contractAt = (index: number) =>
-    Contract.native(contracts, {
+    new Contract(DEFECTIVE, {
+      abi,
       client: chain.nodes[index]!.client,
       account: generateAccount(standardSuite),
     })
@@ -35,12 +43,12 @@ describe.each(['pbft', 'raft'] as const)('four processes with %s', (consensus) =
   afterAll(() => chain.dispose())
 
   it.each([
-    ['stamp', [], /different results/],
-    ['recurse', [1_000_000n], /stack overflow/],
-    ['loop', [], /time/],
-  ])('drop a call of %s, and commit the transactions beside it', async (name, args, reason) => {
+    ['stamp', () => contractAt(0).send('stamp'), /different results/],
+    ['recurse', () => contractAt(0).send('recurse', 1_000_000n), /stack overflow/],
+    ['loop', () => contractAt(0).send('loop'), /time/],
+  ])('drop a call of %s, and commit the transactions beside it', async (_, send, reason) => {
     const [defective, ...honest] = await Promise.allSettled([
-      contractAt(0).send(name, ...args),
+      send(),
       ...[0, 1, 2, 3].map((index) => contractAt(index).send('count')),
     ])
     expect(honest.map(({ status }) => status)).toEqual(Array(4).fill('fulfilled'))
