@@ -191,8 +191,12 @@ export class Previews {
       return 'differs'
     }
     this.#failures += 1
-    const isProven = largest + silent.length < state.quorum
-    host.pool.suspects?.noteDisagreement(proposal.block.transactions, isProven)
+    const { transactions } = proposal.block
+    // A follower that could not execute the block has no other result. It examines the cause itself, and reports it.
+    const undecided =
+      silent.length + [...results.values()].filter((hash) => hash === NO_HASH).length
+    if (agreeing.size > 1 || transactions.length > 1)
+      host.pool.suspects?.noteDisagreement(transactions, largest + undecided < state.quorum)
     return { untilMs: clock.nowMs() }
   }
 }

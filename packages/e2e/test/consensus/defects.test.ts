@@ -1,11 +1,11 @@
 // @module-tag long
 /** Four processes with a native contract that has mistakes: the group goes on, and tells the sender and the operator. */
 import { join } from 'node:path'
+import { setTimeout as sleep } from 'node:timers/promises'
 import { standardSuite } from '@bcos-ts/crypto'
 import { bcosTs } from '@bcos-ts/fixtures/cli/run'
-import { DEFECTIVE } from '@bcos-ts/fixtures/node/defective-contract'
+import { DEFECTIVE, defectiveContract } from '@bcos-ts/fixtures/node/defective-contract'
 import { folderOf } from '@bcos-ts/fixtures/packages'
-import { parseAbi } from '@bcos-ts/protocol/abi'
 import { Contract, generateAccount } from '@bcos-ts/sdk'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { startTestChain, type TestChain } from '../support/chain-kit.ts'
@@ -13,20 +13,14 @@ import { allReach, expectEqualBlocks } from '../support/load.ts'
 import { logOf, setKeys } from '../support/node-files.ts'
 
 const MODULE = join(folderOf('fixtures'), 'node', 'defective-parts.ts')
-const abi = parseAbi([
-  'function count()',
-  'function stamp()',
-  'function recurse(uint256 depth)',
-  'function loop()',
-  'function hang() view',
-])
+const contract = defectiveContract(() => 0n)
 
 describe.each(['pbft', 'raft'] as const)('four processes with %s', (consensus) => {
   let chain: TestChain
   /** The contract for a new account, because a sender is paused after a defect. */
   const contractAt = (index: number) =>
     new Contract(DEFECTIVE, {
-      abi,
+      abi: contract.abi,
       client: chain.nodes[index]!.client,
       account: generateAccount(standardSuite),
     })
@@ -35,8 +29,10 @@ describe.each(['pbft', 'raft'] as const)('four processes with %s', (consensus) =
     chain = await startTestChain({
       consensus,
       prepare: ({ nodes }) => {
-        for (const { folder } of nodes)
+        for (const { folder } of nodes) {
           setKeys(join(folder, 'config.ini'), { 'parts.module': MODULE })
+          setKeys(join(folder, 'conf', 'group.1.ini'), { 'tx_execute.call_time_limit': 2 })
+        }
       },
     })
   })
@@ -57,6 +53,18 @@ describe.each(['pbft', 'raft'] as const)('four processes with %s', (consensus) =
     expect(message).toMatch(reason)
   })
 
+  it('commit a sound transaction although all of them were paused for longer than its limit', async () => {
+    const signal = (name: NodeJS.Signals): void =>
+      chain.nodes.forEach((node) => process.kill(node.pid!, name))
+    const sent = contractAt(0).send('wait', 700n)
+    // The leader has tried the transaction by then, and the others execute it.
+    await sleep(1100)
+    signal('SIGSTOP')
+    await sleep(4000)
+    signal('SIGCONT')
+    expect((await sent).status).toBe(0)
+  })
+
   it('name the contract in the log, the metrics, why-stuck and doctor', async () => {
     const node = chain.nodes[0]!
     expect(logOf(node)).toContain(DEFECTIVE)
@@ -68,8 +76,19 @@ describe.each(['pbft', 'raft'] as const)('four processes with %s', (consensus) =
       expect((await bcosTs([command, node.folder])).out).toContain(DEFECTIVE)
   })
 
-  it('end a call that hangs, and keep equal blocks', async () => {
-    await expect(contractAt(1).call('hang')).rejects.toThrow(/time/)
+  it('end calls that hang, answer a getter before them, and keep equal blocks', async () => {
+    await contractAt(1).call('load', 1n)
+    const ended: string[] = []
+    const hang = (): Promise<unknown> =>
+      contractAt(1)
+        .call('hang')
+        .catch((error: unknown) => ended.push(String(error)))
+    const hanging = [hang(), hang(), hang()]
+    await Promise.race(hanging)
+    await contractAt(1).call('load', 1n)
+    expect(ended.length).toBeLessThan(hanging.length)
+    expect(ended[0]).toMatch(/time/)
+    await Promise.all(hanging)
     await contractAt(1).send('count')
     const height = (await chain.nodes[1]!.height()) ?? 0
     await allReach(chain, height)

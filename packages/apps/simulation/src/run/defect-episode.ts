@@ -33,11 +33,11 @@ export async function runDefects(init: EpisodesInit): Promise<void> {
     `n${machine} gets ${defective.length} of ${kinds.length} values with differing results`,
   )
 
-  // One bound of progress covers a block with all its steps, and three timeouts.
+  // Each defective value may cost one bound of progress, which covers a block with all its steps, and three timeouts.
   const stepMs = progressBoundMs(site, 0) + liarsMs
   const instant = { ...site, delayMs: [0], disks: [{ latencyMs: { min: 0, max: 0 } }] }
   const roundsMs = (stepMs - progressBoundMs(instant, 0)) * ROUNDS_PER_HALVING
-  const boundMs = stepMs + roundsMs * defective.length * Math.log2(2 * kinds.length)
+  const boundMs = defective.length * (stepMs + roundsMs * Math.log2(2 * kinds.length))
   const expect = async (isDone: () => boolean, problem: string): Promise<void> => {
     const isOver = (): boolean => checker.violation !== undefined || isDone()
     if (await world.runUntil(isOver, world.nowMs() + boundMs)) return

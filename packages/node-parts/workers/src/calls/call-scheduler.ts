@@ -28,8 +28,6 @@ class TakesLong extends Error {
 
 /** The same work on any thread. */
 export interface Work<TResult> extends ThreadJob<TResult> {
-  /** Work of one kind takes about the same time. `undefined`: it always takes long. */
-  readonly kind: string | undefined
   readonly inline: (deadline: Deadline) => TResult
 }
 

@@ -61,6 +61,8 @@ export interface CallThreadParts {
 /** A call, an estimate or a trace for a thread. */
 export interface ThreadJob<TResult> {
   readonly client: string
+  /** Work of one kind takes about the same time. `undefined`: it always takes long. */
+  readonly kind?: string | undefined
   /** Whether it holds a whole block while it waits. */
   readonly isLarge: boolean
   /** For the log. */

@@ -1,4 +1,4 @@
-import { type Clock, isBcosError } from '@bcos-ts/common'
+import { type Clock, isBcosError, LruMap } from '@bcos-ts/common/internal'
 import type { CallAnswer } from '../lanes/lane.ts'
 import {
   CallThread,
@@ -16,13 +16,17 @@ const SHORT_WAITING_MAX = 1000
 const LONG_WAITING_MAX = 100
 /** After a wasted attempt, clients whose long calls wait get none for this multiple of its time. */
 const PAUSE_FACTOR = 20
+const KINDS_MAX = 1000
 
 /** Two threads, so that short calls do not wait for long ones. A call that outgrows the first starts again on the second. */
 export class CallThreads {
   readonly #short: CallThread | undefined
   readonly #long: CallThread
   readonly #clock: Clock
-  #pausedUntilMs = -Infinity
+  /** For each kind of call: whether its last attempt has ended in time. */
+  readonly #isShort = new LruMap<string, boolean>(KINDS_MAX)
+  /** Kinds that were short have their own pause, so that a getter does not wait for the endless calls of the same client. */
+  readonly #pausedUntilMs = { short: -Infinity, other: -Infinity }
 
   constructor(init: CallThreadInit, parts: CallThreadParts) {
     this.#clock = parts.clock
@@ -60,19 +64,21 @@ export class CallThreads {
   }
 
   async #attempt<T>(
-    { client, ask }: ThreadJob<T>,
+    { client, kind, ask }: ThreadJob<T>,
     ...[thread, usual]: Parameters<ThreadJob<T>['ask']>
   ): Promise<CallAnswer<T>> {
     const limits = this.#long.isCrowded ? { ...usual, limitMs: CROWDED_MS } : usual
     const startMs = this.#clock.nowMs()
-    if (this.#long.waitingOf(client) === 0) return ask(thread, limits)
-    if (startMs < this.#pausedUntilMs) return { type: 'tooLong' }
+    const hasLongCalls = this.#long.waitingOf(client) > 0
+    const pause = kind !== undefined && this.#isShort.get(kind) === true ? 'short' : 'other'
+    if (hasLongCalls && startMs < this.#pausedUntilMs[pause]) return { type: 'tooLong' }
     let answer: CallAnswer<T> | undefined
     try {
       return (answer = await ask(thread, limits))
     } finally {
-      if (answer?.type !== 'done')
-        this.#pausedUntilMs = startMs + PAUSE_FACTOR * (this.#clock.nowMs() - startMs)
+      if (kind !== undefined) this.#isShort.set(kind, answer?.type === 'done')
+      if (hasLongCalls && answer?.type !== 'done')
+        this.#pausedUntilMs[pause] = startMs + PAUSE_FACTOR * (this.#clock.nowMs() - startMs)
     }
   }
 }

@@ -19,6 +19,8 @@ export interface Suspect {
   batch: number
   /** How often it has failed alone. */
   failures: number
+  /** How often it has had the whole time limit as the first of a block, and has not ended. */
+  timeouts: number
   /** Until this time it is neither proposed nor given a solo run. */
   waitsUntilMs: number
   /** It is not proposed while its solo run is `due`. */

@@ -173,6 +173,24 @@ describe('an honest transaction', () => {
     expect([next(), givenUp, suspects.defective()]).toEqual([[victim], [], []])
   })
 
+  it('is given up only at its second timeout, because a machine can be paused', async () => {
+    const { world, suspects, givenUp, add, next } = await open()
+    const one = call(1)
+    add(one)
+    const failure = {
+      transactions: [one],
+      index: 0,
+      defect: 'timeout',
+      timeLimitMs: 3000,
+      reason: '',
+    } as const
+    suspects.noteFailure(failure)
+    await world.pass(10)
+    expect([next(), givenUp]).toEqual([[one], []])
+    suspects.noteFailure(failure)
+    expect(givenUp).toEqual([[one.hashText, 'timeout']])
+  })
+
   it('is held up by false reports only once, and one at a time', async () => {
     const { world, suspects, soloRuns, add, next } = await open()
     const all = [call(1), call(2), call(3)]

@@ -99,8 +99,11 @@ export class SuspectTransactions implements Suspects {
     suspect.defect = defect
     suspect.reporter = undefined
     suspect.batch = ++this.#lastBatch
-    const hasHadAllTime = defect !== 'timeout' || timeLimitMs >= this.#fullLimitMs()
-    if (index === 0 && hasHadAllTime) return this.#giveUp(suspect, reason)
+    if (index === 0 && defect === 'timeout' && timeLimitMs >= this.#fullLimitMs())
+      suspect.timeouts += 1
+    // One timeout proves nothing, because the machine may have been paused.
+    if (index === 0 && (defect !== 'timeout' || suspect.timeouts > 1))
+      return this.#giveUp(suspect, reason)
     this.#soloRuns.add(suspect)
     this.#remember(suspect)
   }
@@ -242,6 +245,7 @@ export class SuspectTransactions implements Suspects {
       defect,
       batch: ORDINARY,
       failures: 0,
+      timeouts: 0,
       waitsUntilMs: -Infinity,
       solo: undefined,
       reporter: undefined,
