@@ -72,16 +72,16 @@ function hadParentAtMs(state: PbftState): number {
 }
 
 /**
- * The part of the wait for a proposal that no other sealer can have caused. A leader that was kept behind may lack the transactions too,
- * so only the time that it has needed for the last block counts.
+ * The part of the wait for a proposal that no other sealer can have caused: the time since the leader could have committed the last block,
+ * or the time that it has needed for that block while it catches up.
  */
 function ownPartMs(state: PbftState, sinceMs: number, nowMs: number): number {
   const { parent } = state
   const leader = leaderIn(state)
+  const afterParentMs = nowMs - Math.max(sinceMs, hadParentAtMs(state) + collectingMs(state))
   const earlierMs = parent?.earlierAtMs.get(leader)
-  if (earlierMs === 'in step')
-    return nowMs - Math.max(sinceMs, hadParentAtMs(state) + collectingMs(state))
-  return (parent?.votedAtMs.get(leader) ?? -Infinity) - (earlierMs ?? Infinity)
+  if (earlierMs === undefined || earlierMs === 'in step') return afterParentMs
+  return Math.max(afterParentMs, (parent?.votedAtMs.get(leader) ?? -Infinity) - earlierMs)
 }
 
 /** The turn with its present wait counted up to now. */

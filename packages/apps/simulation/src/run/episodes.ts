@@ -81,6 +81,7 @@ export class Episodes {
         prng,
         spare,
         soleLeader: engine === 'raft' ? leader : undefined,
+        isRotating: engine === 'rpbft',
         kindOf: ({ message }) => kindOf(message),
         answerMs: (machine, limitMs) => this.#answerMs(machine, limitMs),
         onFault(kind, details) {

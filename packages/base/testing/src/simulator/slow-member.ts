@@ -26,6 +26,8 @@ export interface TriedGroup<TMessage> {
   readonly spare: number
   /** The member that proposes all blocks, or `undefined` where the members take turns. */
   readonly soleLeader: number | undefined
+  /** Whether only changing subsets of the members vote. Each member then sees about half of the turns of another. @default false */
+  readonly isRotating?: boolean
   kindOf(message: TMessage): MessageKind | undefined
   /** Gives a member a small value. Returns the time until that member has committed it, or `Infinity` after the limit. */
   answerMs(member: number, limitMs: number): Promise<number>
@@ -89,7 +91,7 @@ async function comparePace<TMessage>(
     cluster.network.hold(({ from, message }) =>
       from === member && group.kindOf(message) === 'proposal' ? delayMs : 0,
     )
-  await meanMs(FINDING_ANSWERS)
+  await meanMs(FINDING_ANSWERS * (group.isRotating === true ? 2 : 1))
   const slowMs = await meanMs(MEASURED_ANSWERS)
   cluster.disk(member).slowDown(0)
   cluster.restoreNetwork()
