@@ -62,7 +62,7 @@ describe.each(['pbft', 'raft'] as const)('four processes with %s', (consensus) =
     signal('SIGSTOP')
     await sleep(4000)
     signal('SIGCONT')
-    expect((await sent).status).toBe(0)
+    expect((await sent).receipt.status).toBe(0)
   })
 
   it('name the contract in the log, the metrics, why-stuck and doctor', async () => {
