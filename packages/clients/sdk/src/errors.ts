@@ -92,8 +92,10 @@ export class ReceiptTimeoutError extends SdkError<
   'SDK_RECEIPT_TIMEOUT',
   { readonly hash: string; readonly waitedMs: number }
 > {
-  constructor(hash: string, waitedMs: number, cause?: unknown) {
-    const reason = isBcosError(cause, 'LIGHT_NOT_FINAL') ? `: ${cause.message}` : ''
+  /** `halt` is what the node has said, if it has halted. */
+  constructor(hash: string, waitedMs: number, cause?: unknown, halt?: string) {
+    const words = isBcosError(cause, 'LIGHT_NOT_FINAL') ? cause.message : halt
+    const reason = words === undefined ? '' : `: ${words}`
     super(
       'SDK_RECEIPT_TIMEOUT',
       `no receipt of transaction ${hash} after ${waitedMs} ms${reason}`,

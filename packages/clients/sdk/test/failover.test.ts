@@ -7,6 +7,9 @@ import {
   failoverTransport,
   generateAccount,
   InvalidAnswerError,
+  isNeverCommitted,
+  isOutcomeUnknown,
+  NativeAddress,
   NoConnectionError,
   type Transport,
 } from '../src/internal.ts'
@@ -98,6 +101,42 @@ describe.each(TRANSPORTS)('two nodes over %s', (name) => {
     await until('all came', () => blocks.length >= 22 && keys.length >= 20)
     expect(blocks).toEqual(Array.from({ length: 22 }, (_, i) => i))
     expect(keys).toEqual(Array.from({ length: 20 }, (_, i) => BigInt(i + 1)))
+  })
+})
+
+describe.each(TRANSPORTS)('a halted node over %s', (name) => {
+  const payment = { to: NativeAddress.dagTransfer, data: new Uint8Array(0) }
+
+  async function haltedNode() {
+    const group = await testGroup()
+    group.halt()
+    return { pool: group.group.pool, transport: transportTo(await nodeWith(group), name) }
+  }
+
+  it.each([1, 2])('refuses with cause and remedy when all %i nodes have halted', async (count) => {
+    const nodes = await Promise.all(Array.from({ length: count }, haltedNode))
+    const client = clientOf(failoverTransport(nodes.map(({ transport }) => transport)))
+    const error: unknown = await client.send(account, payment).catch((thrown: unknown) => thrown)
+    expect(error).toMatchObject({
+      code: 'SDK_TRANSACTION_REFUSED',
+      details: {
+        status: 29,
+        reason: expect.stringMatching(/EXECUTION_DIFFERS.*use another node$/),
+      },
+    })
+    // A refusal is no permission to sign the payment anew.
+    expect([isOutcomeUnknown(error), isNeverCommitted(error)]).toEqual([true, false])
+    for (const { pool } of nodes) expect(pool.size()).toBe(0)
+  })
+
+  it('leaves each transaction to the next node, which executes it once', async () => {
+    const halted = await haltedNode()
+    const healthy = transportTo(await nodeWith(await testGroup()), name)
+    const client = clientOf(failoverTransport([halted.transport, healthy]))
+    await client.waitForReceipt(await client.submit(account, payment))
+    expect(await client.transact(account, payment)).toMatchObject({ blockNumber: 2 })
+    expect(await client.getTotalTransactionCount()).toMatchObject({ txSum: 2 })
+    expect(halted.pool.size()).toBe(0)
   })
 })
 

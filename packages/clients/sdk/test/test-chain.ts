@@ -13,6 +13,7 @@ import {
   type Transaction,
 } from '@bcos-ts/protocol'
 import { syncWithoutPeers } from '@bcos-ts/protocol/internal/parts'
+import type { ExecutionDifference } from '@bcos-ts/protocol/internal/ports'
 import type { BlockExecutor, BlockStore, ConsensusEngine } from '@bcos-ts/protocol/ports'
 import { createMemoryStorage } from '@bcos-ts/storage-crud'
 
@@ -27,6 +28,8 @@ export interface TestGroup {
   readonly group: Group
   /** Transactions wait while this is on. */
   hold(isOn: boolean): void
+  /** From now on, the group says that its execution differs, and makes no blocks. */
+  halt(): void
   /** A block of what waits, also of nothing, or of the transactions that a leader chooses. */
   mine(chosen?: readonly Transaction[]): Promise<void>
 }
@@ -46,6 +49,7 @@ export async function testGroup(suiteName: SuiteName = 'standard', id = 1): Prom
   const contracts = chainContracts(suites, [helloWorld])
   const { store, executor } = await openChain({ suite, storage, genesis, ...contracts })
   let miner: Miner | undefined
+  let difference: ExecutionDifference | undefined
   const group = createGroup({
     id,
     self: SEALER,
@@ -65,7 +69,7 @@ export async function testGroup(suiteName: SuiteName = 'standard', id = 1): Prom
           admission,
         },
       ),
-    sync: () => syncWithoutPeers(store),
+    sync: () => ({ ...syncWithoutPeers(store), difference: () => difference }),
     consensus: ({ pool, committer }) => {
       miner = new Miner({ suite, pool, committer, store, executor })
       return miner
@@ -74,7 +78,17 @@ export async function testGroup(suiteName: SuiteName = 'standard', id = 1): Prom
   await group.start()
   if (miner === undefined) throw new Error('a group has an engine')
   const engine = miner
-  return { group, hold: (isOn) => (engine.isHeld = isOn), mine: (chosen) => engine.mine(chosen) }
+  const halt = (): void => {
+    engine.isHeld = true
+    // Only the existence of the report matters to clients that send transactions.
+    difference = Object.create(null)
+  }
+  return {
+    group,
+    halt,
+    hold: (isOn) => (engine.isHeld = isOn),
+    mine: (chosen) => engine.mine(chosen),
+  }
 }
 
 type MinerParts = Pick<Group, 'pool' | 'committer'> & {

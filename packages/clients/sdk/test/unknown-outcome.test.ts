@@ -128,6 +128,23 @@ describe('a submission without a usable answer', () => {
     },
   )
 
+  it('stays in doubt when the node halts, and says why no receipt comes', async () => {
+    const { client, group } = await setup()
+    group.hold(true)
+    const halting: Fault = async (method, pass) => {
+      const answer = await pass()
+      if (method !== SEND) return answer
+      group.halt()
+      throw lost
+    }
+    const error = await unknownOf(behind(client, halting).send(account, PAYMENT))
+    expect(error.code).toBe('SDK_RECEIPT_TIMEOUT')
+    expect(error.message).toMatch(/NodeIsHalted: .*use another node/)
+    // The first copy is still committed, and the repetitions have added nothing.
+    await group.mine()
+    await expectOnce(client, error)
+  })
+
   it.each([lost, refusal('the thread has ended'), new InvalidAnswerError(SEND, '504')])(
     'gets its receipt, or an unknown outcome from submit: $code',
     async (failure) => {

@@ -228,6 +228,13 @@ describe('a node whose program has another rule', () => {
     expect(await node(0).result('getExecutionDifference', 1)).toBeNull()
   })
 
+  it('refuses the transactions of clients, and names the cause and the remedy', () => {
+    expect(node(ALTERED).submit(1, COUNTER, add('good', 1n))).toMatchObject({
+      status: 29,
+      reason: expect.stringMatching(/^NodeIsHalted: .*SYNC_EXECUTION_DIFFERS.*use another node$/),
+    })
+  })
+
   it('tries the block once more when it is started anew, and loses nothing of the report', async () => {
     const { height, row } = differenceOf() ?? {}
     await node(ALTERED).stop()

@@ -159,8 +159,8 @@ export const statusGuide: Readonly<Record<StatusName, ErrorGuide>> = {
   },
   transactionRefused: {
     cause:
-      'The node is more than 20 blocks behind. Or it accepted the transaction and later removed it, because it expired or because another transaction with the same nonce is in a block.',
-    evidence: `${REFUSED} \`ImportResult::NodeIsSyncing\`; ${PUSHED} \`0x1d\`.`,
+      'The node is more than 20 blocks behind, or has halted with `SYNC_EXECUTION_DIFFERS`. Or it accepted the transaction and later removed it, because it expired or because another transaction with the same nonce is in a block.',
+    evidence: `${REFUSED} \`ImportResult::NodeIsSyncing\` or \`NodeIsHalted\`; ${PUSHED} \`0x1d\`.`,
     remedy:
       'Use a node that has all blocks, or wait. A leader can still propose a removed transaction until its block limit, so give its replacement the same nonce, as `client.replace` does.',
   },

@@ -21,6 +21,7 @@ import {
   hasLeft,
   isPermanent,
   isKnown,
+  isOfHaltedNode,
   isTemporary,
   mayBeAccepted,
   mayBeBehind,
@@ -91,6 +92,8 @@ export class Delivery<T> {
   #mustSend = true
   #hasAskedTwice = false
   #hasSubmitted = false
+  /** The answer to the latest submission, if a halted node has refused it. It explains why no receipt comes. */
+  #halt: string | undefined
 
   constructor(parts: DeliveryParts, init: DeliveryInit<T>) {
     this.#parts = parts
@@ -194,6 +197,7 @@ export class Delivery<T> {
       hash,
       this.#parts.receiptTimeoutMs,
       failure ?? this.#whyHeldBack(),
+      this.#halt,
     )
   }
 
@@ -218,6 +222,7 @@ export class Delivery<T> {
     this.#probeMs = Math.min(2 * this.#probeMs, PROBE_MAX_MS)
     if (attempt === undefined) return undefined
     const { status, reason, json } = attempt
+    this.#halt = isOfHaltedNode(reason) ? reason : undefined
     this.#mustSend = reason !== undefined && this.#isWorthRepeating(reason)
     if (this.#mustSend) return undefined
     if (status !== undefined && !isKnown(status)) return this.#afterRefusal(status, reason)

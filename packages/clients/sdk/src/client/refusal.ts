@@ -26,6 +26,9 @@ const NOT_IN_POOL = /InvalidSignature|, txHash=/
 /** Errors that end by themselves: a failure inside the node; the group is not there or not ready; too many requests. */
 const TEMPORARY: ReadonlySet<number> = new Set([INTERNAL_ERROR, -40_001, -40_009, -40_010, -40_011])
 
+/** The first word of the refusal by a node that adds no more blocks, because its execution differs from that of its group. */
+const HALTED = 'NodeIsHalted'
+
 /** The status for each text of a synchronous refusal. The first match applies. */
 const WORDS: readonly (readonly [string, number])[] = [
   ['SenderPaused', TransactionStatus.txPoolIsFull],
@@ -48,15 +51,16 @@ const WORDS: readonly (readonly [string, number])[] = [
   ['TransactionEndsCppNodes', TransactionStatus.precompiledError],
   ['OutOfGasIntrinsic', TransactionStatus.outOfGasIntrinsic],
   ['OverGroupMemoryLimit', TransactionStatus.overGroupMemoryLimit],
+  [HALTED, TransactionStatus.transactionRefused],
   ['NodeIsSyncing', TransactionStatus.transactionRefused],
   ['TransactionSubmitFailed', TransactionStatus.transactionRefused],
 ]
 
 /** Matches the reasons of a refusal that say more than its status. */
 const OF_SENDER =
-  /\b(?:Sender\w+|NotEnough\w+|Transaction(?:DataTooShort|PoolIsFull|EndsCppNodes|Defective)): .*?(?=, txHash=|$)/
+  /\b(?:Sender\w+|NotEnough\w+|NodeIsHalted|Transaction(?:DataTooShort|PoolIsFull|EndsCppNodes|Defective)): .*?(?=, txHash=|$)/
 
-/** The node's own words in an error or in the `statusMsg` of a pushed refusal, if they are about the sender. */
+/** The node's own words in an error or in the `statusMsg` of a pushed refusal, if they say more than the status. */
 export function senderReason(text: unknown): string | undefined {
   return typeof text === 'string' ? OF_SENDER.exec(text)?.[0] : undefined
 }
@@ -64,6 +68,11 @@ export function senderReason(text: unknown): string | undefined {
 /** Whether a refusal can come from a node that is one block behind a registration or a payment. */
 export function mayBeBehind(reason: string): boolean {
   return /^(?:SenderNotRegistered|NotEnough)/.test(reason)
+}
+
+/** Whether the node's words in a refusal say that it has halted. Other nodes may accept the same bytes. */
+export function isOfHaltedNode(text: unknown): boolean {
+  return senderReason(text)?.startsWith(HALTED) === true
 }
 
 /** Whether a status says that the node already has this very transaction. */

@@ -1,4 +1,5 @@
-import { LruMap } from '@bcos-ts/common/internal'
+import { LruMap, recordOf } from '@bcos-ts/common/internal'
+import { isOfHaltedNode, pushedRefusal } from '../client/refusal.ts'
 import { NoPushError } from '../errors.ts'
 import type {
   EventHandler,
@@ -32,9 +33,26 @@ export class FailoverPush implements PushTransport {
   }
 
   submit(method: SubmitMethod, params: readonly unknown[]): Promise<Submission> {
+    return this.#submit(method, params, this.#members.length - 1)
+  }
+
+  /** A halted node pushes its refusal in place of the receipt. The next node then gets the same signed bytes, which a chain executes only once. */
+  #submit(method: SubmitMethod, params: readonly unknown[], spares: number): Promise<Submission> {
     const [first] = params
     const groupId = typeof first === 'number' ? first : undefined
-    return this.#tryEach(groupId, true, (member) => pushOf(member).submit(method, params))
+    return this.#tryEach(groupId, true, async (member) => {
+      const submission = await pushOf(member).submit(method, params)
+      const receipt = submission.receipt.then(async (json) => {
+        const isHalted =
+          isOfHaltedNode(recordOf(json)['statusMsg']) && pushedRefusal(method, json) !== undefined
+        if (!isHalted || groupId === undefined) return json
+        member.haltedGroups.add(groupId)
+        return spares === 0 ? json : (await this.#submit(method, params, spares - 1)).receipt
+      })
+      // The connection can end before the caller waits for the receipt.
+      receipt.catch(() => {})
+      return { ...submission, receipt }
+    })
   }
 
   onBlock(groupId: number, listener: (height: number) => void): () => void {

@@ -1,5 +1,6 @@
 import { isBcosError, systemClock, type Clock } from '@bcos-ts/common'
 import { EventCode } from '@bcos-ts/protocol/internal/channel'
+import { isOfHaltedNode } from '../client/refusal.ts'
 import { type EventRefusedError, NoConnectionError, type RpcError } from '../errors.ts'
 import { readList, readNumber } from '../json/read.ts'
 import type { PushingTransport, PushTransport, Transport } from '../transport.ts'
@@ -73,6 +74,9 @@ export function failoverTransport(
   return new Failover(transports, options)
 }
 
+const isHaltError = (error: unknown): boolean =>
+  isBcosError(error, 'SDK_RPC_ERROR') && isOfHaltedNode(error.message)
+
 class Failover implements Transport {
   readonly push?: PushTransport
   readonly #members: readonly Member[]
@@ -126,7 +130,10 @@ class Failover implements Transport {
           !isBcosError<NoConnectionError>(error, 'SDK_NO_CONNECTION') || error.details.wasSent
         if (isSent || !hasLeft) lastError = error
         hasLeft ||= isChange && isSent
-        if (!this.#mayGoOn(member, error, isChange)) throw error
+        // The next node gets the same signed bytes, which a chain executes only once.
+        if (isChange && groupId !== undefined && isHaltError(error))
+          member.haltedGroups.add(groupId)
+        else if (!this.#mayGoOn(member, error, isChange)) throw error
       }
     }
     throw lastError
@@ -148,13 +155,14 @@ class Failover implements Transport {
     return isBcosError<RpcError>(error, 'SDK_RPC_ERROR') && NOT_HERE.has(error.details.rpcCode)
   }
 
-  /** The nodes in the order in which they are tried: working nodes, nodes that are behind, recently failed nodes; each in the order of the caller. */
+  /** The nodes in the order in which they are tried: working nodes, nodes that are behind, recently failed nodes, halted nodes; each in the order of the caller. */
   #inOrder(groupId: number | undefined): Member[] {
     const nowMs = this.#clock.nowMs()
     const heightOf = (member: Member): number =>
       groupId === undefined ? 0 : (member.heights.get(groupId) ?? 0)
     const highest = Math.max(0, ...this.#members.map(heightOf))
     const rank = (member: Member): number => {
+      if (groupId !== undefined && member.haltedGroups.has(groupId)) return 4
       if (nowMs - member.failedAtMs < PENALTY_MS) return 3
       if (groupId === undefined) return 0
       if (member.groups?.has(groupId) === false) return 2

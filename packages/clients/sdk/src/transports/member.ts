@@ -13,6 +13,8 @@ export class Member {
   askedAtMs: number = Number.NEGATIVE_INFINITY
   groups: ReadonlySet<number> | undefined
   readonly heights: Map<number, number> = new Map()
+  /** The groups in which the node has said that it has halted, and has reported no higher block since. */
+  readonly haltedGroups: Set<number> = new Set()
   /** For each group: when the node first reported its known height, and when it last reported any. */
   readonly #reports = new Map<number, { readonly firstMs: number; readonly lastMs: number }>()
   readonly #clock: Clock
@@ -26,6 +28,7 @@ export class Member {
   learnHeight(groupId: number, height: number): void {
     const nowMs = this.#clock.nowMs()
     const isNew = height > (this.heights.get(groupId) ?? -1)
+    if (isNew) this.haltedGroups.delete(groupId)
     const firstMs = isNew ? nowMs : (this.#reports.get(groupId)?.firstMs ?? nowMs)
     this.#reports.set(groupId, { firstMs, lastMs: nowMs })
     this.heights.set(groupId, Math.max(height, this.heights.get(groupId) ?? 0))

@@ -23,21 +23,22 @@ export type IntrinsicGas = (data: Uint8Array, isCreation: boolean) => number
 
 export interface AdmissionTerms {
   readonly role: NodeRole
-  readonly sync: Pick<Synchronizer, 'isFarBehind'>
+  readonly sync: Pick<Synchronizer, 'isFarBehind' | 'difference'>
   readonly chain: Pick<BlockStore, 'systemConfig'>
   readonly intrinsicGas: IntrinsicGas | undefined
 }
 
 /**
  * Returns the reason to refuse a client's transaction, or `undefined` to accept it. The reasons:
- * this node is no member of the group, it is far behind, or the transaction's data alone cost more
- * than the gas limit.
+ * this node is no member of the group, it has halted or is far behind, or the transaction's data
+ * alone cost more than the gas limit.
  */
 export function refusalOfClient(
   transaction: Pick<Transaction, 'dataStart' | 'dataEnd' | 'data' | 'to' | 'ethereum'> | undefined,
   { role, sync, chain, intrinsicGas }: AdmissionTerms,
 ): ImportResult | undefined {
   if (role === 'free') return PoolResult.notInGroup
+  if (sync.difference() !== undefined) return PoolResult.halted
   if (sync.isFarBehind()) return PoolResult.syncing
   if (transaction === undefined || transaction.dataEnd - transaction.dataStart <= SMALL_BYTES)
     return undefined

@@ -16,6 +16,7 @@ export type PoolResultName =
   | 'nonceWaiting'
   | 'notInGroup'
   | 'syncing'
+  | 'halted'
   | 'tooLong'
   | 'tooExpensive'
 
@@ -37,6 +38,11 @@ export const PoolResult: Readonly<Record<PoolResultName, ImportResult>> = {
   nonceWaiting: { status: Status.nonceCheckFail, reason: 'TxPoolNonceCheckFail' },
   notInGroup: { status: Status.requestNotBelongToTheGroup, reason: 'NotBelongToTheGroup' },
   syncing: { status: Status.transactionRefused, reason: 'NodeIsSyncing' },
+  halted: {
+    status: Status.transactionRefused,
+    reason:
+      'NodeIsHalted: this node has stopped at a block whose result differs from that of its group (SYNC_EXECUTION_DIFFERS); use another node',
+  },
   tooLong: {
     status: Status.overGroupMemoryLimit,
     reason: `TransactionTooLong: ${TRANSACTION_BYTES_MAX} bytes are allowed, split the data`,
