@@ -29,12 +29,20 @@ export class IndexUnavailableError extends IndexError<'INDEX_UNAVAILABLE'> {
 }
 
 /** The node does not have the last block of the index. */
-export class OtherChainError extends IndexError<'INDEX_OTHER_CHAIN', { readonly block: number }> {
-  constructor(block: number) {
+export class OtherChainError extends IndexError<
+  'INDEX_OTHER_CHAIN',
+  { readonly block: number; readonly reason: string }
+> {
+  /** `height` is that of the node's chain. */
+  constructor(block: number, height: number) {
+    const reason =
+      block > height
+        ? `it is ahead of the chain: it has block ${block}, and the chain ends at block ${height}`
+        : `its block ${block} differs from that of the chain`
     super(
       'INDEX_OTHER_CHAIN',
       `the node does not have block ${block} of the index; wait for the node, or use another folder for another chain`,
-      { details: { block } },
+      { details: { block, reason } },
     )
   }
 }

@@ -168,7 +168,8 @@ export class Follower {
       await setImmediate()
       const block = await this.#init.readBlock(data.head.block + 1)
       const { hash = block.parentHash } = data.head
-      if ((block.parentHash ?? hash) !== hash) throw new OtherChainError(data.head.block)
+      if ((block.parentHash ?? hash) !== hash)
+        throw new OtherChainError(data.head.block, this.latestBlock)
       await data.proxies.prepare(block, source)
       await this.#guarded(() => data.add(block))
       this.#advanced(data.head.block)
@@ -221,7 +222,7 @@ export class Follower {
     const { format, block, hash } = this.data?.head ?? readHead(this.#store)
     if (![FIRST_FORMAT, FORMAT, ARCHIVED_FORMAT].includes(format)) return false
     if (block > this.latestBlock || (hash !== undefined && !(await source.has(block, hash)))) {
-      throw new OtherChainError(block)
+      throw new OtherChainError(block, this.latestBlock)
     }
     if (this.data !== undefined) return true
     if (format === FIRST_FORMAT) {

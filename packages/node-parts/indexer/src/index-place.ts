@@ -24,7 +24,7 @@ export function indexFolder(path: string, cipher?: StoreCipher): IndexPlace {
   return {
     path,
     open: (logger) => {
-      const level = createLevelByteStore({ path, cacheBytes: CACHE_BYTES, logger })
+      const level = createLevelByteStore({ path, cacheBytes: CACHE_BYTES, isCache: true, logger })
       return cipher === undefined ? checkedStore(level) : encryptedStore(level, cipher, path)
     },
     remove: () => rm(path, { recursive: true, force: true }),

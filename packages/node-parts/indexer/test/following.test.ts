@@ -1,4 +1,7 @@
 // @module-tag system
+import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
 import {
   createLogger,
   type LogRecord,
@@ -21,6 +24,7 @@ import { checkedStore } from '@bcos-ts/storage-crud/bytes'
 import { expect, it, onTestFinished, vi } from 'vitest'
 import type { SourceBlock } from '../src/block-source.ts'
 import type { IndexerInit } from '../src/follower.ts'
+import { indexFolder } from '../src/index-place.ts'
 import { createIndexer } from '../src/index.ts'
 
 const blocksOf = (count: number, size = 50): SourceBlock[] =>
@@ -104,12 +108,61 @@ it('answers nothing from the blocks of another chain, and replaces them only if 
   expect(await replacing.status()).toMatchObject({ transactions: 6 })
 })
 
+function recorded() {
+  const records: LogRecord[] = []
+  return { records, logger: createLogger({ isOn: () => true, write: (one) => records.push(one) }) }
+}
+
+it.each([
+  ['it is ahead of the chain: it has block 5, and the chain ends at block 2', blocksOf(2)],
+  [
+    'its block 5 differs from that of the chain',
+    blocksOf(5, 1).map((block) => Object.assign(block, { hash: 'c'.repeat(64) })),
+  ],
+])('is built again because %s', async (reason, blocks) => {
+  const place = memoryPlace()
+  await (await indexOf(blocksOf(5), place)).stop()
+  const { records, logger } = recorded()
+  const index = await started({ source: sourceOf(blocks), place, logger, replacesOtherChain: true })
+  await index.reached(blocks.length)
+  expect(records).toMatchObject([{ message: 'The index is built again', fields: { reason } }])
+})
+
+it('only warns of a damaged log, and catches up', async () => {
+  const path = mkdtempSync(join(tmpdir(), 'bcos-ts-index-'))
+  onTestFinished(() => rmSync(path, { recursive: true }))
+  const [blocks, place] = [blocksOf(5), indexFolder(path)]
+  // With this clock, each block is a record of its own in the log.
+  let nowMs = 0
+  const writing = await started({
+    source: sourceOf(blocks),
+    place,
+    clock: { nowMs: () => (nowMs += 5000) },
+  })
+  await writing.reached(5)
+  await writing.stop()
+  const file = join(
+    path,
+    readdirSync(path).find((name) => name.endsWith('.log'))!,
+  )
+  const bytes = readFileSync(file)
+  bytes.write('ZZZZ', bytes.length >> 1)
+  writeFileSync(file, bytes)
+  const { records, logger } = recorded()
+  const index = await started({ source: sourceOf(blocks), place, logger })
+  await index.reached(5)
+  expect(await index.status()).toMatchObject({ transactions: 201, problem: null })
+  expect(records).toMatchObject([
+    { level: 'warn', message: expect.stringContaining('cache'), fields: { file } },
+  ])
+  expect(readdirSync(path).filter((name) => name.includes('damage'))).toEqual([])
+})
+
 it('names its gaps and their remedy at each start', async () => {
   const blocks = blocksOf(3)
   const place = memoryPlace()
   await (await indexOf([{ ...blocks[0]!, rows: undefined }], place)).stop()
-  const records: LogRecord[] = []
-  const logger = createLogger({ isOn: () => true, write: (record) => records.push(record) })
+  const { records, logger } = recorded()
   const index = await started({ source: sourceOf(blocks), place, logger })
   await index.reached(3)
   const remedy = expect.stringMatching(/index rebuild.*index\.replay_limit/)

@@ -12,7 +12,12 @@ import {
   StorageOpenError,
   StorageWriteError,
 } from '../errors.ts'
-import { cutLogs, damageOfOpenTable, examineLevelFolder } from '../level-files/check-folder.ts'
+import {
+  cutLogs,
+  cutLogsOfCache,
+  damageOfOpenTable,
+  examineLevelFolder,
+} from '../level-files/check-folder.ts'
 import { IN_USE, IN_USE_HERE, isInUse, isLockError, isOpenInProcess } from '../level-files/lock.ts'
 import { isRocksFolder } from '../level-files/rocks-folder.ts'
 import { StrictFolder } from '../level-files/strict-folder.ts'
@@ -55,6 +60,11 @@ export interface LevelByteStoreInit {
    * @default 8_388_608
    */
   readonly writeBufferBytes?: number
+  /**
+   * Whether the owner can make the data again. Damage is then logged as a warning, and no copy or note of it is kept.
+   * @default false
+   */
+  readonly isCache?: boolean
   /** Receives messages about repaired damage. @default silent */
   readonly logger?: Logger | undefined
 }
@@ -168,7 +178,8 @@ class LevelFolder implements LevelByteStore {
     // A database in use is reported as such, not as damaged: its files can look damaged while its process writes.
     if (await isInUse(path)) throw new StorageOpenError(path, IN_USE)
     if (damage !== undefined) throw damage
-    cutLogs(cuts, logger)
+    if (this.#init.isCache === true) cutLogsOfCache(cuts, logger)
+    else cutLogs(cuts, logger)
     return unread
   }
 
@@ -181,8 +192,11 @@ class LevelFolder implements LevelByteStore {
       const damage = await damageOfOpenTable(path, file, logger)
       if (damage === undefined) continue
       this.#damage = damage
+      const { reason } = damage.details
+      if (this.#init.isCache === true)
+        return logger.warn('A cache is damaged', { folder: path, reason })
       logger.error(damage.message)
-      noteDamage(path, { subject: basename(file), reason: damage.details.reason })
+      noteDamage(path, { subject: basename(file), reason })
       return
     }
   }

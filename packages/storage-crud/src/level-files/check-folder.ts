@@ -90,6 +90,17 @@ export function cutLogs(cuts: readonly LogCut[], logger: Logger): void {
   }
 }
 
+/** Truncates the damaged logs of a cache, whose owner writes the rest again. */
+export function cutLogsOfCache(cuts: readonly LogCut[], logger: Logger): void {
+  for (const { file, keptBytes } of cuts) {
+    truncateSync(file, keptBytes)
+    logger.warn('The log of a cache is damaged; what was written behind the damage is made again', {
+      file,
+      byte: keptBytes,
+    })
+  }
+}
+
 /** Reads the manifest that `CURRENT` names; `undefined` for a database without data. */
 export function readCurrentVersion(
   path: string,

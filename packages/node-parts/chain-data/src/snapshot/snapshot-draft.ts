@@ -64,7 +64,7 @@ export class FolderDraft implements SnapshotDraft {
   constructor(init: FolderDraftInit) {
     this.#init = init
     const path = partsOf(init.database)
-    const level = createLevelByteStore({ path, logger: init.logger })
+    const level = createLevelByteStore({ path, isCache: true, logger: init.logger })
     this.#store =
       init.cipher === undefined ? checkedStore(level) : encryptedStore(level, init.cipher, path)
   }
