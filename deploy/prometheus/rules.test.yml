@@ -79,7 +79,7 @@ tests:
         exp_alerts:
           - exp_labels: { severity: critical, group: '1' }
             exp_annotations:
-              summary: Stored blocks or rows are damaged. bcos-ts doctor names the file and the remedy.
+              summary: Stored blocks, rows or votes are damaged. bcos-ts doctor names the file and the remedy.
       - { alertname: BcosDataDamaged, eval_time: 22m }
   - interval: 30s
     input_series:

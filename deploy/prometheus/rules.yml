@@ -23,7 +23,7 @@ groups:
         expr: bcos_damaged_files > 0
         labels: { severity: critical }
         annotations:
-          summary: Stored blocks or rows are damaged. bcos-ts doctor names the file and the remedy.
+          summary: Stored blocks, rows or votes are damaged. bcos-ts doctor names the file and the remedy.
       - alert: BcosTransactionsWait
         expr: bcos_stall_seconds > 0
         labels: { severity: warning }

@@ -15,6 +15,7 @@ export {
   ROWS,
 } from './damage/damage-notes.ts'
 export { copyDatabase } from './drivers/copy-database.ts'
+export { DamagedDatabaseError } from './errors.ts'
 export { encryptHistory } from './history/encrypt-history.ts'
 export { isRocksFolder } from './level-files/rocks-folder.ts'
 export { tableBytesOf } from './level-files/settings.ts'

@@ -63,6 +63,8 @@ const TEXTS = {
   fileDamaged: '{file} is damaged: {reason}',
   databaseDamagedRemedy:
     'Stop the node, rename the folder {folder}, keep the votes beside it, and start the node: it downloads the blocks from its peers. In a group with one node, restore a backup instead.',
+  votesDamagedRemedy:
+    'At its start, the node renames a damaged file of votes to votes.N.damaged, and sits out the block on which it may have voted. Keep all other sealers running, and check the disk. Then delete votes.N.damaged.',
   serverDamaged: 'rows on the database server are damaged: {reason}',
   serverDamagedRemedy:
     'Stop the node, set a new storage.db_name in group.{group}.ini, and start it: it downloads the blocks from its peers. In a group with one node, restore a backup there first.',

@@ -19,7 +19,7 @@ import { isWaiting } from '@bcos-ts/provision/internal/twin'
 import { checkAccess, checkIssuer, checkRulesInForce } from './access.ts'
 import { examineAlliance, withMemberRemedy, withRecovery } from './alliance.ts'
 import { checkCertificates, nodeIdOfPem } from './certificates.ts'
-import { checkDamage } from './damage.ts'
+import { checkDamage, checkStoppedVotes } from './damage.ts'
 import { checkDatabases } from './databases.ts'
 import { checkDisks } from './disk.ts'
 import { checkDocuments } from './documents.ts'
@@ -146,6 +146,7 @@ async function examineProcess(
   return [
     ...findings,
     ...data,
+    ...checkStoppedVotes(groups),
     ...stored,
     ...notRunning(folder, process.isOther, groups.some(awaitsImport)),
   ]

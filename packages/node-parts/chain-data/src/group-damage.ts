@@ -15,10 +15,11 @@ import {
 } from '@bcos-ts/storage-crud/internal/maintenance'
 import { lastArchived } from './archive/copy-blocks.ts'
 import { databaseOf } from './group-data.ts'
+import { type UnreadableVotes, VoteFile, votesFolder, votesSetAside } from './votes/vote-file.ts'
 
 /** A damaged file, and where it belongs. */
 export interface GroupDamage {
-  readonly kind: 'database' | 'server' | 'archive'
+  readonly kind: 'database' | 'server' | 'archive' | 'votes'
   /** The file as far as it is known, otherwise its folder. In an archive, only the name. */
   readonly file: string
   readonly reason: string
@@ -35,8 +36,36 @@ export function damageOfGroup(dataFolder: string): readonly GroupDamage[] {
     ...damageIn(dataFolder).map(({ subject, reason }): GroupDamage => {
       return { kind: subject === ROWS ? 'server' : 'archive', file: subject, reason }
     }),
+    ...voteFolders(dataFolder).flatMap(votesSetAside).map(ofVotes),
   ]
 }
+
+/** The damaged votes of a stopped group, which its next start sets aside. */
+export function damageOfStoppedVotes(dataFolder: string): readonly GroupDamage[] {
+  return voteFolders(dataFolder)
+    .flatMap(unreadableIn)
+    .filter(({ state }) => state !== 'torn')
+    .map(({ file }) => ofVotes(file))
+}
+
+function unreadableIn(folder: string): readonly UnreadableVotes[] {
+  try {
+    return new VoteFile(folder).unreadable()
+  } catch (error) {
+    // `inspectGroup` reports a file that cannot be opened.
+    if (error instanceof Error && 'errno' in error) return []
+    throw error
+  }
+}
+
+const voteFolders = (dataFolder: string): readonly string[] =>
+  (['pbft', 'raft'] as const).map((type) => votesFolder(dataFolder, type))
+
+const ofVotes = (file: string): GroupDamage => ({
+  kind: 'votes',
+  file,
+  reason: 'it has a wrong checksum',
+})
 
 /** Removes the notes about an archive and a database server after their repair. An embedded database does that itself. */
 export function watchRepairs(

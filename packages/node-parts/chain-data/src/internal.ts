@@ -46,7 +46,12 @@ export { type LaterBlocks, settleLaterBlocks } from './backup/later-blocks.ts'
 export type { BinaryLogInit } from './binary-log/binary-log.ts'
 export { configuredPath } from './configured-path.ts'
 export { compareGroups, compareWithData, type DataComparison } from './difference/compare-data.ts'
-export { damageOfGroup, watchRepairs } from './group-damage.ts'
+export {
+  damageOfGroup,
+  damageOfStoppedVotes,
+  type GroupDamage,
+  watchRepairs,
+} from './group-damage.ts'
 export { differenceKeeper, readDifference } from './difference/difference-file.ts'
 export { whyNoRoom } from './disk-room.ts'
 export {

@@ -42,12 +42,14 @@ export function encryptedVotes(votes: VoteFile, cipher: EntryCipher): EncryptedV
     start: () => votes.start(),
     stop: () => votes.stop(),
     loss: () => votes.loss(),
+    unreadable: () => votes.unreadable(),
     persist: (record) => votes.persist(sealVotes(record, cipher)),
     restore: () => votes.restore().map((record) => openVotes(record, cipher)),
   }
 }
 
-export interface EncryptedVotes extends VoteStore, Pick<VoteFile, 'start' | 'stop' | 'loss'> {}
+export interface EncryptedVotes
+  extends VoteStore, Pick<VoteFile, 'start' | 'stop' | 'loss' | 'unreadable'> {}
 
 export function sealVotes(record: Uint8Array, cipher: EntryCipher): Uint8Array {
   return cipher.seal({ name: VOTES, value: record })

@@ -4,7 +4,7 @@
  * @module
  */
 import { existsSync, readFileSync, rmSync } from 'node:fs'
-import { join } from 'node:path'
+import { basename, join } from 'node:path'
 import type { Logger } from '@bcos-ts/common'
 import { makeFolder, removeFile, replaceFile } from '@bcos-ts/common/internal/files'
 import type { VoteStore } from '@bcos-ts/consensus'
@@ -13,11 +13,13 @@ import type { CryptoSuite } from '@bcos-ts/crypto'
 import { engineOf } from '@bcos-ts/ledger/internal'
 import { type ConsensusType, NewerDataError, type NodeId } from '@bcos-ts/protocol/internal'
 import type { BlockStore, ConsensusEngine } from '@bcos-ts/protocol/ports'
+import { DamagedDatabaseError } from '@bcos-ts/storage-crud/internal/maintenance'
+import type { VoteFile } from './vote-file.ts'
 
 export interface LostVotesInit {
   readonly folder: string
   /** Absent for a store that cannot lose votes. */
-  readonly votes: Pick<VoteStore, 'restore'> & { loss?(): string | undefined }
+  readonly votes: Pick<VoteStore, 'restore'> & Partial<Pick<VoteFile, 'loss' | 'unreadable'>>
   readonly chain: Pick<BlockStore, 'height' | 'membership'>
   /** The highest block that the disk ever had; `undefined` for a new node. */
   readonly knownBlock: number | undefined
@@ -51,7 +53,7 @@ export function claimAbandonment({
 
 /**
  * The height that the chain must reach before this node votes; 0 for no wait. Call it before the votes are started.
- * Throws `PROTOCOL_NEWER_DATA`.
+ * Throws `PROTOCOL_NEWER_DATA`, and `STORAGE_DAMAGED` for damaged votes without blocks.
  */
 export function heightBeforeVoting(init: LostVotesInit): number {
   const { folder, chain, knownBlock = 0, logger } = init
@@ -75,6 +77,7 @@ function heightOfLostVotes(init: LostVotesInit): number {
   const marker = join(folder, MARKER)
   // The marker of an earlier loss stays until the next start, and must not hide a new one.
   const held = existsSync(marker) ? heightIn(marker, knownBlock) : 0
+  reportUnreadable(init)
   const reason = votes.loss?.()
   if (init.abandonsLostVotes === true) return 0
   if (knownBlock === undefined || reason === undefined) return held
@@ -83,6 +86,32 @@ function heightOfLostVotes(init: LostVotesInit): number {
   const height = Math.max(held, knownBlock + 1)
   waitFor(folder, height)
   return height
+}
+
+const UNREADABLE = {
+  torn: 'A file of votes is incomplete, as after a crash during its write; the node continues without it',
+  older: 'A file of votes is damaged, and is set aside; the other file has the newest votes',
+  lost: 'A file of votes is damaged, and is set aside; it may have had the newest votes',
+} as const
+
+/** Names each vote file that cannot be read. Without its blocks, nothing tells for which block a node with lost votes must wait. */
+function reportUnreadable(init: LostVotesInit): void {
+  const { folder, votes, knownBlock = 0, logger } = init
+  const files = votes.unreadable?.() ?? []
+  const lost = files.filter(({ state }) => state === 'lost').map(({ file }) => basename(file))
+  // A start that is refused here has written block 0 already.
+  const lacksBlocks = (): boolean => knownBlock === 0 || heightOfLastVote(init) > knownBlock
+  if (lost.length > 0 && lacksBlocks() && init.abandonsLostVotes !== true) {
+    const names = lost.join(' and ')
+    throw new DamagedDatabaseError(
+      folder,
+      `the votes in ${names} cannot be read, and the node lacks the blocks that tell where it may have voted`,
+      undefined,
+      `Wait until the other sealers have committed a further block, rename ${names}, and start the node while they all run`,
+    )
+  }
+  for (const { file, state } of files)
+    logger[state === 'lost' ? 'error' : 'warn'](UNREADABLE[state], { file })
 }
 
 /** The node does not vote before its chain has this height. */

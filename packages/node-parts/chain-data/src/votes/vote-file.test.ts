@@ -9,9 +9,9 @@ import {
 } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { equalBytes, fromUtf8, utf8 } from '@bcos-ts/common/internal'
+import { concatBytes, equalBytes, fromUtf8, utf8 } from '@bcos-ts/common/internal'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
-import { VoteFile } from './vote-file.ts'
+import { VoteFile, votesSetAside } from './vote-file.ts'
 
 let folder: string
 
@@ -152,6 +152,87 @@ describe('votes on disk', () => {
     writeFileSync(join(folder, 'votes.1'), bytes)
     await tearNextWrite()
     expect(restored()).toContain('newest')
+  })
+
+  /** Writes records of these lengths, and returns the files before and after the last write. */
+  async function written(...lengths: readonly number[]) {
+    const votes = votesOf()
+    await votes.start()
+    const path = join(folder, `votes.${(lengths.length + 1) % 2}`)
+    let before: Uint8Array = new Uint8Array(0)
+    for (const [at, length] of lengths.entries()) {
+      before = readFileSync(path)
+      await votes.persist(new Uint8Array(length).fill(at + 1))
+    }
+    await votes.stop()
+    return { path, before, after: readFileSync(path) }
+  }
+
+  const overwritten = (bytes: Uint8Array, at: number): Uint8Array =>
+    Uint8Array.from(bytes).fill(0x5a, at, at + 4)
+  /** Counter, length, record and first checksum. */
+  const USED_BYTES = 12 + 40 + 8
+
+  it('count as lost for four changed bytes of the newest file, wherever they are in use', async () => {
+    const { path, after } = await written(40, 300, 40, 40)
+    for (let at = 0; at <= USED_BYTES - 4; at++) {
+      writeFileSync(path, overwritten(after, at))
+      expect([votesOf().loss(), at]).toEqual([`${path} is damaged`, at])
+      expect(votesSetAside(folder)).toEqual([`${path}.damaged`])
+    }
+  })
+
+  it('count as lost when the start of the newest file has become zeros', async () => {
+    const { path, after } = await written(900, 900, 900, 900)
+    writeFileSync(path, after.fill(0, 0, 512))
+    expect(votesOf().loss()).toBe(`${path} is damaged`)
+  })
+
+  it('keep the newest record when the older file is damaged, which is set aside', async () => {
+    await written(40, 40, 40, 40)
+    const path = join(folder, 'votes.0')
+    const whole = readFileSync(path)
+    // With a damaged counter, nothing shows that the file is the older one.
+    for (let at = 8; at <= USED_BYTES - 4; at++) {
+      writeFileSync(path, overwritten(whole, at))
+      expect([votesOf().unreadable(), at]).toEqual([[{ file: path, state: 'older' }], at])
+      expect([votesOf().loss(), votesOf().loss()]).toEqual([undefined, undefined])
+      expect(votesOf().restore()).toEqual([new Uint8Array(40).fill(4)])
+      expect(votesSetAside(folder)).toEqual([`${path}.damaged`])
+    }
+  })
+
+  it('count as lost when both files are damaged', async () => {
+    await written(40, 40, 40, 40)
+    const files = [0, 1].map((slot) => join(folder, `votes.${slot}`))
+    const whole = files.map((file) => readFileSync(file))
+    for (let at = 0; at <= USED_BYTES - 4; at++) {
+      for (const [slot, file] of files.entries()) writeFileSync(file, overwritten(whole[slot]!, at))
+      expect(votesOf().loss()).toContain('is damaged')
+      expect(votesOf().restore()).toEqual([])
+    }
+  })
+
+  it('ignore damage behind the bytes in use', async () => {
+    const { path, after } = await written(40, 900, 40, 40)
+    writeFileSync(path, overwritten(after, after.length >> 1))
+    expect([votesOf().unreadable(), votesOf().loss()]).toEqual([[], undefined])
+  })
+
+  it.each([
+    [[1500]],
+    [[1500, 1500]],
+    [[1500, 1500, 1500, 1500]],
+    [[40, 40, 40, 1500]],
+    [[40, 3000, 40, 1500]],
+    [[40, 1500, 40, 40, 40, 1500]],
+  ])('do not count as lost when a crash ends the last write of %j', async (lengths) => {
+    const { path, before, after } = await written(...lengths)
+    for (const at of [512, 1024]) {
+      writeFileSync(path, concatBytes(after.subarray(0, at), before.subarray(at)))
+      expect(votesOf().unreadable()).toEqual([{ file: path, state: 'torn' }])
+      expect([votesOf().loss(), votesSetAside(folder)]).toEqual([undefined, []])
+    }
   })
 
   it('refuse to be written before they are opened', async () => {

@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto'
-import { constants, existsSync, readFileSync } from 'node:fs'
+import { constants, copyFileSync, existsSync, readFileSync, truncateSync } from 'node:fs'
 import { type FileHandle, open } from 'node:fs/promises'
 import { dirname, join } from 'node:path'
 import {
@@ -19,6 +19,8 @@ const HEADER_BYTES = COUNTER_BYTES + 4
 const CHECK_BYTES = 8
 const OWNER_BYTES = 64
 const LENGTH_BITS = 32
+/** How many earlier writes of a file are tried as the origin of the end that a torn write has left in place. */
+const EARLIER_WRITES = 4096
 /**
  * On Linux a write with O_DSYNC equals a write and `fdatasync`, and does not wait for a busy thread between the two.
  * Other systems promise less.
@@ -28,6 +30,26 @@ const SYNCED = process.platform === 'linux' ? constants.O_DSYNC : 0
 /** Folder of the votes within the data of a group. */
 export function votesFolder(dataFolder: string, type: ConsensusType): string {
   return join(dataFolder, type === 'raft' ? 'raft' : 'pbft')
+}
+
+/** A vote file that cannot be read. */
+export interface UnreadableVotes {
+  readonly file: string
+  /**
+   * `torn`: it looks like a write that a crash has interrupted, whose vote was never sent. `older`: it is damaged, and the other
+   * file has the newest record. `lost`: it is damaged, and may have had the newest record.
+   */
+  readonly state: 'torn' | 'older' | 'lost'
+}
+
+const slotPaths = (folder: string): readonly string[] =>
+  Array.from({ length: SLOTS }, (_, slot) => join(folder, `votes.${slot}`))
+
+const asideOf = (path: string): string => `${path}.damaged`
+
+/** The damaged vote files that a start has set aside, and that the operator has not deleted yet. */
+export function votesSetAside(folder: string): readonly string[] {
+  return slotPaths(folder).map(asideOf).filter(existsSync)
 }
 
 /**
@@ -48,7 +70,17 @@ export class VoteFile implements Startable {
   /** `self` is the owner of the votes. Without it, votes of any node are read, for tools. */
   constructor(folder: string, self?: NodeId) {
     this.#owner = self === undefined ? undefined : fromHex(self)
-    this.#paths = Array.from({ length: SLOTS }, (_, slot) => join(folder, `votes.${slot}`))
+    this.#paths = slotPaths(folder)
+  }
+
+  /** The files of this node that cannot be read. It changes nothing. The result may be wrong while a node writes them. */
+  unreadable(): readonly UnreadableVotes[] {
+    const slots = this.#paths.map(readSlot)
+    return this.#paths.flatMap((file, at) => {
+      const [slot, other] = [slots[at], slots[(at + 1) % SLOTS]]
+      if (slot === undefined || slot.isWhole || !this.#isOwn(slot.owner)) return []
+      return [{ file, state: stateOf(slot, other, this.#owner ?? other?.owner) }]
+    })
   }
 
   /**
@@ -57,16 +89,21 @@ export class VoteFile implements Startable {
    */
   loss(): string | undefined {
     let reason: string | undefined
-    const slots = this.#paths.map((path) => ({ path, slot: readSlot(path) }))
-    const newest = Math.max(...slots.map(({ slot }) => (slot?.isWhole ? slot.counter : 0)))
-    for (const { path, slot } of slots) {
+    const unreadable = this.unreadable()
+    for (const path of this.#paths) {
+      const slot = readSlot(path)
+      const state = unreadable.find(({ file }) => file === path)?.state
       if (slot === undefined && !existsSync(path)) reason ??= `${path} is missing`
       if (!this.#isOwn(slot?.owner)) {
         reason = `${path} has those of node ${toHex(slot?.owner ?? EMPTY_BYTES)}`
         moveFile(path, `${path}.foreign`)
-      } else if (slot?.isDamaged && slot.counter > newest) {
+      } else if (state === 'lost') {
         reason = `${path} is damaged`
-        moveFile(path, `${path}.damaged`)
+        moveFile(path, asideOf(path))
+      } else if (state === 'older') {
+        // The file stays, because a missing one counts as lost.
+        copyFileSync(path, asideOf(path))
+        truncateSync(path)
       }
     }
     return reason
@@ -138,6 +175,8 @@ export function rewriteVotes(folder: string, change: (record: Uint8Array) => Uin
 }
 
 interface Slot {
+  /** The whole file. After the end of the latest write, it has the ends of earlier, longer ones. */
+  readonly bytes: Uint8Array
   readonly counter: number
   readonly record: Uint8Array
   readonly isWhole: boolean
@@ -147,16 +186,21 @@ interface Slot {
   readonly owner: Uint8Array | undefined
 }
 
+function headerOf(counter: number, length: number): Uint8Array {
+  const header = new Uint8Array(HEADER_BYTES)
+  const view = new DataView(header.buffer)
+  view.setBigUint64(0, BigInt(counter))
+  view.setUint32(COUNTER_BYTES, length)
+  return header
+}
+
 /** Written in parts, because a record may contain a block of several megabytes. */
 function encodeSlot(
   counter: number,
   record: Uint8Array,
   owner: Uint8Array | undefined,
 ): Uint8Array[] {
-  const header = new Uint8Array(HEADER_BYTES)
-  const view = new DataView(header.buffer)
-  view.setBigUint64(0, BigInt(counter))
-  view.setUint32(COUNTER_BYTES, record.length)
+  const header = headerOf(counter, record.length)
   const check = checkOf(header, record)
   return owner === undefined
     ? [header, record, check]
@@ -195,7 +239,50 @@ function slotOf(bytes: Uint8Array): Slot {
   const record = bytes.slice(HEADER_BYTES, end)
   const isWhole = equalBytes(checkOf(header, record), bytes.subarray(end, end + CHECK_BYTES))
   const counter = Number(new DataView(header.buffer).getBigUint64(0))
-  return { counter, record, isWhole, isDamaged: owner !== undefined && !isWhole, owner }
+  return { bytes, counter, record, isWhole, isDamaged: owner !== undefined && !isWhole, owner }
+}
+
+/**
+ * Tells damage from a torn write, for a slot that is not whole. A crash leaves the header of the interrupted write or of the one
+ * before it, so its counter is next to that of the other file. And it does not leave the end of the write that the header announces.
+ */
+function stateOf(
+  slot: Slot,
+  other: Slot | undefined,
+  owner: Uint8Array | undefined,
+): UnreadableVotes['state'] {
+  if (other !== undefined && !other.isWhole) return 'lost'
+  const step = slot.counter - (other?.counter ?? 0)
+  if (slot.isDamaged) return step > 0 ? 'lost' : 'older'
+  if (other === undefined && step === 0) return 'torn'
+  if (Math.abs(step) !== 1) return 'lost'
+  if (owner === undefined || !hasOwnEnd(slot, owner)) return 'torn'
+  return step > 0 ? 'lost' : 'older'
+}
+
+/** Whether the file has the end of the write with its counter, although its length or its first checksum is damaged. */
+function hasOwnEnd({ bytes, counter }: Slot, owner: Uint8Array): boolean {
+  const isEndOf = (written: number, ownerAt: number): boolean => {
+    const end = ownerAt - CHECK_BYTES
+    const seal = checkOf(headerOf(written, end - HEADER_BYTES), bytes.subarray(end, ownerAt), owner)
+    const sealAt = ownerAt + OWNER_BYTES
+    return equalBytes(seal, bytes.subarray(sealAt, sealAt + CHECK_BYTES))
+  }
+  const places: number[] = []
+  for (let at = HEADER_BYTES + CHECK_BYTES; at < bytes.length; at++) {
+    const isOwner =
+      bytes[at] === owner[0] && equalBytes(bytes.subarray(at, at + OWNER_BYTES), owner)
+    if (isOwner) places.push(at)
+  }
+  if (places.some((at) => isEndOf(counter, at))) return true
+  const announced = readLayout(bytes, 0).end + CHECK_BYTES
+  if (!places.includes(announced)) return false
+  // A torn write can mix the header of one write with the end of another one of the same length.
+  const first = Math.max(1, counter - SLOTS * EARLIER_WRITES)
+  for (let written = counter + SLOTS; written >= first; written -= SLOTS) {
+    if (isEndOf(written, announced)) return false
+  }
+  return true
 }
 
 interface Layout {

@@ -56,7 +56,7 @@ export const FAMILIES: Readonly<Record<string, Family>> = {
   bcos_key_manager_failures_total: { type: 'counter', help: 'Failed requests to the key manager.' },
   bcos_damaged_files: {
     type: 'gauge',
-    help: 'Files of the database or the archive that were found damaged, and are not repaired.',
+    help: 'Files of the database, the archive or the votes that were found damaged, and are not repaired.',
   },
   bcos_disk_free_bytes: { type: 'gauge', help: 'Free space on the disk of a folder.' },
   bcos_disk_size_bytes: { type: 'gauge', help: 'Size of the disk of a folder.' },

@@ -58,6 +58,8 @@ export const FINDINGS_ZH: Readonly<Record<string, string>> = {
   fileDamaged: '{file} 已损坏：{reason}',
   databaseDamagedRemedy:
     '请停止节点，重命名目录 {folder}，保留旁边的投票记录，再启动节点：它会从其他节点下载区块。只有一个节点的群组请改为从备份恢复。',
+  votesDamagedRemedy:
+    '节点启动时会把损坏的投票文件重命名为 votes.N.damaged，并且不参与它可能投过票的那个区块。请保持其他所有共识节点运行，并检查磁盘，然后删除 votes.N.damaged。',
   serverDamaged: '数据库服务器上的数据行已损坏：{reason}',
   serverDamagedRemedy:
     '请停止节点，在 group.{group}.ini 中设置新的 storage.db_name，再启动节点：它会从其他节点下载区块。只有一个节点的群组请先把备份恢复到新数据库。',
