@@ -293,7 +293,7 @@ describe('damage', () => {
     const errors: string[] = []
     const logger = Object.assign(Object.create(silentLogger), { error: errors.push.bind(errors) })
     const storage = await start({ logger })
-    await expect.poll(() => errors[0]).toContain('000001.blocks is damaged')
+    await expect.poll(() => errors[0]).toContain('000001.blocks has a wrong checksum')
     expect(() => storage.select(BLOCKS, 'hash 1')).toThrow(
       expect.objectContaining({
         code: 'STORAGE_CORRUPT',

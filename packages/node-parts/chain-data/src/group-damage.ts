@@ -31,7 +31,7 @@ export function damageOfGroup(dataFolder: string): readonly GroupDamage[] {
   return [
     ...damageIn(database).map(({ subject, reason }): GroupDamage => {
       const file = subject === ROWS ? database : join(database, subject)
-      return { kind: 'database', file, reason }
+      return { kind: 'database', file, reason: causeIn(reason, subject) }
     }),
     ...damageIn(dataFolder).map(({ subject, reason }): GroupDamage => {
       return { kind: subject === ROWS ? 'server' : 'archive', file: subject, reason }
@@ -66,6 +66,14 @@ const ofVotes = (file: string): GroupDamage => ({
   file,
   reason: 'it has a wrong checksum',
 })
+
+/** A reason without the name of its file and the word "damaged", for a sentence that has both. */
+function causeIn(reason: string, name: string): string {
+  const start = `the file ${name} `
+  if (!reason.startsWith(start)) return reason
+  const rest = reason.slice(start.length)
+  return /^is damaged \((.+)\)$/.exec(rest)?.[1] ?? `it ${rest}`
+}
 
 /** Removes the notes about an archive and a database server after their repair. An embedded database does that itself. */
 export function watchRepairs(

@@ -63,7 +63,7 @@ export class BlockFolder {
       if (descriptor !== undefined) closeSync(descriptor)
     }
     if (crc32(bytes) === check) return bytes
-    const reason = `the file ${nameOf(file)} is damaged after byte ${offset}`
+    const reason = `the file ${nameOf(file)} has a wrong checksum in the block at byte ${offset}`
     throw new CorruptStorageError(SystemTableName.hashToBlock, reason)
   }
 
@@ -122,7 +122,7 @@ export class BlockFolder {
         ? undefined
         : (systemFailureOf(this.path, error) ?? unreadable(file, error))
     }
-    return found === check ? undefined : `the file ${nameOf(file)} is damaged`
+    return found === check ? undefined : `the file ${nameOf(file)} has a wrong checksum`
   }
 
   #pathOf(file: number): string {
