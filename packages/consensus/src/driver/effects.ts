@@ -333,8 +333,7 @@ export class Effects {
     const { host, outgoing, clock, isBcosTsPeer } = this.#init
     const leader = state.committee.sealers[to] ?? ''
     const packet = isBcosTsPeer(leader) ? handOverPacket(host.pool, state, isDeciding) : undefined
-    if (packet === undefined)
-      return isDeciding ? { type: 'excused', nowMs: clock.nowMs() } : undefined
+    if (packet === undefined) return { type: 'excused', nowMs: clock.nowMs() }
     outgoing.send(leader, PbftPacketType.handOver, packet)
     return undefined
   }

@@ -96,9 +96,10 @@ export function handOver(draft: Draft): void {
   const { committee, view, head, leaders, turn, cppSealers } = state
   if (turn.owed?.what !== 'proposal' || turn.handOver !== 'none') return
   const to = leaderOf(committee, view, head.number)
-  const { excessMs, lateTurns, probationUntilMs } = leaders.get(to) ?? NO_RECORD
-  const isDeciding = excessMs > 0 || lateTurns > 0 || probationUntilMs !== undefined
-  if (!isDeciding && !leaders.values().some((one) => one.probationUntilMs !== undefined)) return
+  const { excessMs, lateTurns } = leaders.get(to) ?? NO_RECORD
+  const wasLate = excessMs > 0 || lateTurns > 0
+  if (!wasLate && !leaders.values().some((one) => one.probationUntilMs !== undefined)) return
+  const isDeciding = excessMs >= EXCESS_MS_MAX || lateTurns >= LATE_TURNS_MAX - 1
   if (cppSealers.has(to) || nowMs >= passOverDeadlineMs(state)) return
   update(draft, { turn: { ...turn, handOver: 'sent' } })
   draft.effects.push({ type: 'handOver', to, isDeciding })
@@ -111,9 +112,11 @@ export function withEndedTurn(state: PbftState, nowMs: number): PbftState['ended
   const { busySinceMs, waitedMs, ownMs, isPassed } = turnUntil(state, nowMs)
   const isSkipped = hanging.has(leader) && waitedMs < SKIPPED_MS
   const isAbsent = round === undefined && (links.get(leader)?.isUp === false || isSkipped)
-  if (busySinceMs === undefined || isAbsent || state.turn.handOver === 'failed') return endedTurns
+  if (busySinceMs === undefined || isAbsent) return endedTurns
   const isMissed = round === undefined && !isPassed
-  return new Map(endedTurns).set(leader, { tookMs: nowMs - busySinceMs, waitedMs, ownMs, isMissed })
+  const mayLackWork = state.turn.handOver === 'failed'
+  const turn = { tookMs: nowMs - busySinceMs, waitedMs, ownMs, isMissed, mayLackWork }
+  return new Map(endedTurns).set(leader, turn)
 }
 
 /** The records after the block of this state's round. A block that synchronisation has brought shows nothing about its leaders. */
@@ -149,7 +152,7 @@ function averaged(record: LeaderRecord, turn: EndedTurn): Partial<LeaderRecord> 
 
 function judged(
   record: LeaderRecord,
-  { waitedMs, ownMs, isMissed }: EndedTurn,
+  { waitedMs, ownMs, isMissed, mayLackWork }: EndedTurn,
   terms: { readonly allowed: number; readonly explainedMs: number; readonly nowMs: number },
 ): Partial<LeaderRecord> {
   const { allowed, explainedMs, nowMs } = terms
@@ -158,11 +161,13 @@ function judged(
   // An honest sealer has given up a missed turn. Counting it lets this node follow a verdict whose reasons it no longer sees.
   const isLate = overMs > 0 || isMissed
   if (record.probationUntilMs !== undefined) {
-    if (nowMs < record.probationUntilMs) return { isPassedOver: isLate }
+    if (nowMs < record.probationUntilMs)
+      return { isPassedOver: isLate && (record.isPassedOver || isMissed || !mayLackWork) }
     return { probationUntilMs: undefined, isPassedOver: false }
   }
   const excessMs = Math.max(0, record.excessMs + overMs)
   const lateTurns = isLate ? record.lateTurns + 1 : 0
+  if (mayLackWork) return { excessMs: Math.min(excessMs, EXCESS_MS_MAX), lateTurns }
   if (excessMs <= EXCESS_MS_MAX && lateTurns < LATE_TURNS_MAX) return { excessMs, lateTurns }
   return { excessMs: 0, lateTurns: 0, probationUntilMs: nowMs + PROBATION_MS, isPassedOver: true }
 }

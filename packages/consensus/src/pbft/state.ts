@@ -339,7 +339,7 @@ export type PbftEffect =
       /** Votes of a quorum, ascending by index. */
       readonly commits: readonly Vote[]
     }
-  /** Sends the leader some waiting transactions. `isDeciding`: this turn counts towards a verdict on it. */
+  /** Sends the leader some waiting transactions. `isDeciding`: one more late turn is a verdict, which is worth a large transaction. */
   | { readonly type: 'handOver'; readonly to: number; readonly isDeciding: boolean }
   /** A failed view, in contrast to the leader change of an idle group. */
   | {

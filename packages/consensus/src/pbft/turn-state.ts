@@ -25,7 +25,7 @@ export interface Turn {
   readonly ownMs: number
   /** Whether the leader has sent an empty proposal. */
   readonly isPassed: boolean
-  /** Whether this node has sent the leader waiting transactions. `failed`: it had none to send, so the turn shows nothing. */
+  /** Whether this node has sent the leader waiting transactions. `failed`: it had none that was small enough. */
   readonly handOver: 'none' | 'sent' | 'failed'
 }
 
@@ -60,4 +60,6 @@ export interface EndedTurn {
   readonly ownMs: number
   /** Whether the group has left the view before the leader has proposed anything. */
   readonly isMissed: boolean
+  /** Whether this node could not hand it a transaction. Such a turn counts, but never completes a verdict. */
+  readonly mayLackWork: boolean
 }

@@ -142,6 +142,15 @@ describe('a slow leader', () => {
     expect(slow.led).toEqual([3, 3, 3, 3])
   })
 
+  it('is passed over although all values are too large for the usual hand-over', async () => {
+    const group = new WatchedGroup()
+    await group.meanMs(1)
+    lateProposals(900)(group)
+    for (let i = 0; i < 48; i++)
+      await group.outcome(group.machine(1).orderer.order(new Uint8Array(20_000).fill(i)))
+    expect(group.warnings.toSorted()).toEqual(['0 names 3', '1 names 3', '2 names 3'])
+  })
+
   const SETTINGS: readonly Setting[] = [{}, { size: 7 }, { delayMs: [20, 20, 20, 20] }]
   it.each(SETTINGS.flatMap((setting) => [0, 330].map((pauseMs) => [setting, pauseMs] as const)))(
     'costs at most half as much again as a dead one in %j, with pauses of %i ms',
@@ -201,7 +210,7 @@ describe('a quick leader', () => {
     },
   )
 
-  it.each([0, 1, 2].flatMap((victim) => [20, 100_000].map((bytes) => [victim, bytes])))(
+  it.each([0, 1, 2].flatMap((victim) => [20, 20_000, 100_000].map((bytes) => [victim, bytes])))(
     'keeps its turns if the only author keeps its values from %i, with %i bytes each',
     async (victim, bytes) => {
       const group = new WatchedGroup()
@@ -211,9 +220,9 @@ describe('a quick leader', () => {
       group.cluster.network.drop(
         ({ from, to, message }) => from === ODD && to === victim && isKept(message),
       )
-      for (let i = 0; i < 36; i++)
+      for (let i = 0; i < 60; i++)
         await group.outcome(group.machine(ODD).orderer.order(new Uint8Array(bytes).fill(i)))
-      expect(group.log).toHaveLength(40)
+      expect(group.log).toHaveLength(64)
       expect(group.warnings.filter((one) => !one.endsWith('names 3'))).toEqual([])
     },
   )
