@@ -10,6 +10,7 @@ import { ModelNode } from '../src/model/node.ts'
 import { raftOn } from '../src/model/other-engines.ts'
 import { modelTransaction } from '../src/model/transaction.ts'
 import { bytesOf } from '../src/run/machine.ts'
+import { PausedProcess } from './paused-process.ts'
 import { asCppSealer } from './raft-cpp-sealer.ts'
 
 const suite = createSimulatedSuite()
@@ -30,6 +31,7 @@ export class RaftGroup {
   readonly sealers: readonly string[]
   /** Forks, and errors that have stopped a node. */
   readonly faults: string[] = []
+  readonly #processes = new Map<number, PausedProcess<ModelMessage>>()
   readonly #hashes = new Map<number, string>()
   readonly #mined = new Set<string>()
   #nonce = 0
@@ -45,7 +47,10 @@ export class RaftGroup {
         disks: site.disks,
         links: { ...site, bytesOf: (message) => bytesOf({ group: 0, message }) },
       }),
-      createNode: (own) => {
+      createNode: (machine) => {
+        const process = new PausedProcess(machine)
+        this.#processes.set(machine.index, process)
+        const own = process.environment
         const heightOf = (): number => this.cluster.node(own.index)?.chain.height() ?? 0
         const { environment, step } = cpp.includes(own.index)
           ? asCppSealer(own, heightOf)
@@ -75,6 +80,11 @@ export class RaftGroup {
 
   pass(ms: number): Promise<void> {
     return this.cluster.world.pass(ms)
+  }
+
+  /** Pauses the process of a node again and again, until the returned function is called. */
+  pauseOften(machine: number, pauseMs: number, runMs: number): () => void {
+    return this.#processes.get(machine)!.pauseOften(pauseMs, runMs)
   }
 
   /** Waits for a node that leads, by its own account. */

@@ -70,3 +70,56 @@ it('a Raft leader that is slow to execute is passed over, and named', async () =
   expect(await group.leader()).not.toBe(leader)
   expect(slowSealersAt(group, client)).toEqual({ [group.sealers[leader]!]: 'execution' })
 })
+
+describe('a Raft leader whose process stands still', () => {
+  /** Commits one transaction after the other for a time. */
+  async function load(group: RaftGroup, client: number, ms: number): Promise<void> {
+    const { world } = group.cluster
+    for (const endMs = world.nowMs() + ms; world.nowMs() < endMs;) await group.commitMs(client)
+  }
+
+  it.each([
+    [4, 400, 50],
+    [3, 800, 50],
+    [4, 200, 50],
+    [5, 400, 400],
+    [3, 900, 1000],
+  ])(
+    'of %i, for %i ms after each %i ms, costs no more than a dead one, and is named until it has recovered',
+    async (size, pauseMs, runMs) => {
+      const dead = await groupOf(size)
+      dead.group.cluster.crash(dead.leader)
+      await meanMs(dead.group, dead.client, 3)
+      const { group, leader, client } = await groupOf(size)
+      const recover = group.pauseOften(leader, pauseMs, runMs)
+      await load(group, client, 12_000)
+      const named = { [group.sealers[leader]!]: 'pauses' }
+      expect(slowSealersAt(group, client)).toEqual(named)
+      expect(await group.leader()).not.toBe(leader)
+      await load(group, client, 20_000)
+      expect(await meanMs(group, client, 5)).toBeLessThan(
+        1.5 * (await meanMs(dead.group, dead.client, 5)),
+      )
+      expect(group.machines.map((machine) => slowSealersAt(group, machine))).toEqual(
+        group.machines.map(() => named),
+      )
+      recover()
+      await load(group, client, 15_000)
+      expect([slowSealersAt(group, client), group.faults]).toEqual([undefined, []])
+    },
+  )
+
+  it.each<[string, offsets: number[], pauseMs: number, runMs: number]>([
+    ['only briefly', [0], 60, 940],
+    ['only seldom', [0], 700, 9000],
+    ['like all others', [0, 1, 2], 300, 150],
+    ['like all but a minority', [0, 2], 300, 150],
+  ])('%s keeps its office', async (_, offsets, pauseMs, runMs) => {
+    const { group, leader, client } = await groupOf(3)
+    // The periods differ a little, as those of separate machines do.
+    for (const offset of offsets)
+      group.pauseOften((leader + offset) % 3, pauseMs, runMs + 17 * offset)
+    await load(group, client, 40_000)
+    expect([await group.leader(), slowSealersAt(group, leader)]).toEqual([leader, undefined])
+  })
+})

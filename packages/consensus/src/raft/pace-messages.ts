@@ -7,8 +7,8 @@ import { decodeSequence, encodeBytes, encodeInteger } from '@bcos-ts/protocol/in
 import { InvalidPacketError } from '../errors.ts'
 import { encodeLow32, unwrap, wrap } from '../wrapped.ts'
 
-/** What makes a sealer slow: the writing of its votes, the execution or the storing of blocks, or the way of its messages. */
-export const SLOW_CAUSES = ['votes', 'execution', 'commits', 'messages'] as const
+/** What makes a sealer slow: the writing of its votes, the execution or the storing of blocks, the way of its messages, or pauses of its process. */
+export const SLOW_CAUSES = ['votes', 'execution', 'commits', 'messages', 'pauses'] as const
 export type SlowCause = (typeof SLOW_CAUSES)[number]
 
 /** The most blocks that one question or report names. */

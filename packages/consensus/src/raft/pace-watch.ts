@@ -16,7 +16,7 @@ import {
 } from './pace-messages.ts'
 import { othersOf } from './sender.ts'
 import type { RaftState } from './state.ts'
-import { isWhole, totalMs, type WorkTimes } from './work-times.ts'
+import { isWhole, pausesMs, totalMs, type WorkTimes } from './work-times.ts'
 
 /** A node asks the others once in this time, a few times after each block. An idle group sends no questions. */
 const QUESTIONS = { everyMs: 1000, afterBlock: 3, kept: 64 }
@@ -36,6 +36,7 @@ const CAUSE_TEXTS: Readonly<Record<SlowCause, string>> = {
   execution: 'it is slow to execute blocks',
   commits: 'its storage is slow to commit blocks',
   messages: 'its messages take long to reach the others',
+  pauses: 'its process often stands still',
 }
 
 export interface PaceWatchInit {
@@ -224,7 +225,7 @@ export class PaceWatch {
       )
       if (!isSlow(ownMs, otherMs)) continue
       const { votes = 0, execution = 0, commits = 0 } = own
-      last = { parts: { votes, execution, commits, messages }, otherMs }
+      last = { parts: { votes, execution, commits, messages, pauses: pausesMs(own) }, otherMs }
     }
     return { ...peer, comparison, last }
   }
@@ -249,7 +250,7 @@ export class PaceWatch {
       cause,
       causeMs: Math.round(parts[cause]),
       othersBlockMs: Math.round(otherMs),
-      remedy: 'check the disk, the load and the network of this machine',
+      remedy: 'check the disk, the memory, the load and the network of this machine',
     })
   }
 }

@@ -26,6 +26,7 @@ import { assertRaftStep } from './invariants.ts'
 import { isTurnToSealRaft } from './leading.ts'
 import { decodePaceMessage, encodePaceMessage } from './pace-messages.ts'
 import { PaceWatch } from './pace-watch.ts'
+import { Pauses } from './pauses.ts'
 import { decodePreviewMessage } from './preview-messages.ts'
 import { Previews } from './previews.ts'
 import { withoutImpossibleTerm } from './record.ts'
@@ -58,6 +59,7 @@ export class RaftDriver implements BuiltInEngine {
   readonly #votes: VoteWriter
   readonly #checks: Checks
   readonly #handover: Handover
+  readonly #pauses: Pauses
   readonly #times: WorkTimes
   readonly #pace: PaceWatch
   readonly #step: typeof raftStep
@@ -85,7 +87,8 @@ export class RaftDriver implements BuiltInEngine {
     this.#clock = new SteadyClock(init.host.clock)
     this.#attendance = new Attendance(this.#clock)
     this.#logger = init.host.logger.child('CONSENSUS', 'RAFTENGINE')
-    this.#times = new WorkTimes(this.#clock)
+    this.#pauses = new Pauses(this.#clock, init.host.timers)
+    this.#times = new WorkTimes(this.#clock, this.#pauses)
     this.#sealer = new RaftSealer({
       host: this.#host,
       options: { ...RAFT_DEFAULTS, ...init.options },
@@ -161,6 +164,7 @@ export class RaftDriver implements BuiltInEngine {
       }) ?? (() => {}),
     ]
     this.#checks.postpone(this.#clock.nowMs())
+    this.#pauses.start()
     this.#isTickDue = true
     await this.#loop.start()
   }
@@ -211,6 +215,7 @@ export class RaftDriver implements BuiltInEngine {
   #end(): void {
     for (const end of this.#subscriptions) end()
     this.#subscriptions = []
+    this.#pauses.stop()
     this.#state = undefined
   }
 
@@ -298,7 +303,7 @@ export class RaftDriver implements BuiltInEngine {
   }
 
   async #trySeal(state: RaftState): Promise<void> {
-    const sealing = this.#previews.trySeal(state)
+    const sealing = this.#pauses.except(() => this.#previews.trySeal(state))
     if (sealing === 'differs') return this.#submit({ type: 'handover', ...this.#moment() })
     const { proposal, untilMs } = sealing
     this.#sealAtMs = untilMs
@@ -375,7 +380,7 @@ export class RaftDriver implements BuiltInEngine {
   /** Decodes a packet, and drops a malformed one. */
   #read<T>(decode: () => T): T | undefined {
     try {
-      return decode()
+      return this.#pauses.except(decode)
     } catch (error) {
       if (!isBcosError(error)) throw error
       this.#logger.trace('Packet dropped', { reason: error.message })
@@ -420,14 +425,15 @@ export class RaftDriver implements BuiltInEngine {
   async #commit({ proposal, expected }: Effect<'commit'>): Promise<RaftEvent | undefined> {
     const { chain } = this.#host
     const { number } = proposal.header
-    const executed = chain.head().number < number ? this.#sealer.execute(proposal) : undefined
+    const execute = () => this.#sealer.execute(proposal)
+    const executed = chain.head().number < number ? this.#pauses.except(execute) : undefined
     const hash = executed === undefined ? undefined : toHex(executed.hash)
     const isOther = expected !== undefined && hash !== undefined && hash !== expected
     if (isOther) return { type: 'mismatched', hash: expected, ...this.#moment() }
     if (executed !== undefined) {
       try {
         const end = this.#times.begin(number, 'commits')
-        await this.#host.sync.yieldTo(chain.commit(executed, []))
+        await this.#host.sync.yieldTo(this.#pauses.except(() => chain.commit(executed, [])))
         end()
       } catch (error) {
         const isOvertaken = chain.head().number >= number
