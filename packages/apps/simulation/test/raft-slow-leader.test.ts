@@ -123,3 +123,28 @@ describe('a Raft leader whose process stands still', () => {
     expect([await group.leader(), slowSealersAt(group, leader)]).toEqual([leader, undefined])
   })
 })
+
+describe('a Raft sealer whose disk hangs', () => {
+  it.each([
+    ['leader', 0],
+    ['follower', 2],
+  ])('as the %s is named by all, also in an idle group, and names no leader', async (_, offset) => {
+    const { group, leader, client } = await groupOf(4)
+    await meanMs(group, client, 3)
+    await group.pass(1000)
+    const hung = (leader + offset) % 4
+    const all = (): unknown[] => group.machines.map((machine) => slowSealersAt(group, machine))
+    group.cluster.disk(hung).stall(120_000)
+    await meanMs(group, client, 1)
+    await group.pass(10_000)
+    const named = { [group.sealers[hung]!]: expect.stringMatching(/votes|commits/) }
+    expect(all()).toEqual(group.machines.map(() => named))
+    expect(group.cluster.node(hung)!.engine.status()).toMatchObject({
+      leader: undefined,
+      isLeaderFailed: true,
+    })
+    await group.pass(120_000)
+    if (hung === leader) await meanMs(group, client, 30)
+    expect([all(), group.faults]).toEqual([group.machines.map(() => undefined), []])
+  })
+})

@@ -25,13 +25,14 @@ export class Keepalive {
     this.#last = { to, message }
   }
 
-  async during<T>(work: Promise<T>, state: RaftState): Promise<T> {
+  /** Waits for the work. `onHung` is called when it takes so long that this node falls silent. */
+  async during<T>(work: Promise<T>, state: RaftState, onHung: () => void): Promise<T> {
     const last = this.#last
-    if (last?.message.term !== state.term) return work
     let repeats = diskWaitMs(state) / HEARTBEAT_MS
     const repeat = (): void => {
-      this.#send(last.to, last.message)
+      if (last?.message.term === state.term) this.#send(last.to, last.message)
       if (--repeats > 0) cancel = this.#timers.after(HEARTBEAT_MS, repeat)
+      else onHung()
     }
     let cancel = this.#timers.after(HEARTBEAT_MS, repeat)
     try {

@@ -14,6 +14,9 @@ export type SlowCause = (typeof SLOW_CAUSES)[number]
 /** The most blocks that one question or report names. */
 export const REPORTED_BLOCKS_MAX = 32
 
+/** The id of a report that answers no question, and only says that the sender's cause has changed. Questions count from 1. */
+export const UNASKED = 0
+
 const TYPES = { question: 4, report: 5, resignation: 6 } as const
 const NUMBER_BYTES = 4
 
@@ -32,7 +35,7 @@ export interface Trip {
 
 export interface Report {
   readonly type: 'report'
-  /** The id of the question. */
+  /** The id of the question, or {@link UNASKED}. */
   readonly id: number
   /** Set while the sender counts as slow. */
   readonly cause: SlowCause | undefined

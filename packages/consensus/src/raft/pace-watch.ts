@@ -13,6 +13,7 @@ import {
   REPORTED_BLOCKS_MAX,
   SLOW_CAUSES,
   type SlowCause,
+  UNASKED,
 } from './pace-messages.ts'
 import { othersOf } from './sender.ts'
 import type { RaftState } from './state.ts'
@@ -45,6 +46,8 @@ export interface PaceWatchInit {
   readonly logger: Logger
   readonly times: WorkTimes
   readonly peers: HandoverHost
+  /** The kind of this node's write that hangs at present. */
+  readonly hungWrite: () => SlowCause | undefined
   readonly send: (to: readonly NodeId[], message: PaceMessage) => void
 }
 
@@ -83,7 +86,9 @@ export class PaceWatch {
   /** The sealers that count as slow, each with its cause, or `undefined` if there are none. */
   slowSealers(state: RaftState): Record<NodeId, SlowCause> | undefined {
     const causes = this.#present(state).map(([id, { cause }]) => [id, cause] as const)
-    const all = [[this.#init.self, this.#cause] as const, ...causes]
+    // Nobody can pass over the only sealer.
+    const own = othersOf(state).length > 0 ? this.#reportedCause() : undefined
+    const all = [[this.#init.self, own] as const, ...causes]
     const slow = all.flatMap(([id, cause]) => (cause === undefined ? [] : [[id, cause] as const]))
     return slow.length === 0 ? undefined : Object.fromEntries(slow)
   }
@@ -114,15 +119,27 @@ export class PaceWatch {
     const worstMs = this.#tripMs(state, (trips) => Math.max(...trips))
     const trip = { bestMs: bestMs ?? 0, worstMs: worstMs ?? 0 }
     // Times for blocks mean nothing without a round trip.
-    const report = { id, cause: this.#cause, trip, work: bestMs === undefined ? [] : work }
+    const report = {
+      id,
+      cause: this.#reportedCause(),
+      trip,
+      work: bestMs === undefined ? [] : work,
+    }
     this.#init.send([from], { type: 'report', ...report })
+  }
+
+  /** Tells the others this node's cause at once. In an idle group they would not ask. */
+  announce(state: RaftState): void {
+    const report = { cause: this.#reportedCause(), trip: { bestMs: 0, worstMs: 0 }, work: [] }
+    this.#init.send(this.#asked(state), { type: 'report', id: UNASKED, ...report })
   }
 
   onReport(state: RaftState, from: NodeId, report: Report): void {
     const nowMs = this.#init.clock.nowMs()
+    const before = this.#peers.get(from) ?? { tripsMs: [], comparison: NOT_COMPARED }
+    if (report.id === UNASKED) return void this.#peers.set(from, { ...before, cause: report.cause })
     const askedAtMs = this.#askedAtMs.get(report.id)
     if (askedAtMs === undefined) return
-    const before = this.#peers.get(from) ?? { tripsMs: [], comparison: NOT_COMPARED }
     const tripsMs = [...before.tripsMs, nowMs - askedAtMs].slice(-TRIPS.kept)
     const peer = { ...before, tripsMs, cause: report.cause }
     this.#peers.set(from, peer)
@@ -151,6 +168,10 @@ export class PaceWatch {
     this.#resignAtMs = clock.nowMs() + this.#lengthenRest()
     send(this.#asked(state), { type: 'resignation', term, successor })
     return true
+  }
+
+  #reportedCause(): SlowCause | undefined {
+    return this.#init.hungWrite() ?? this.#cause
   }
 
   #lengthenRest(): number {
@@ -188,7 +209,9 @@ export class PaceWatch {
 
   /** The round trip in which this node reaches a majority. `pick` chooses among the round trips to one sealer. */
   #tripMs(state: RaftState, pick: (tripsMs: readonly number[]) => number): number | undefined {
-    const tripsMs = this.#present(state).map(([, peer]) => pick(peer.tripsMs))
+    const tripsMs = this.#present(state)
+      .filter(([, peer]) => peer.tripsMs.length > 0)
+      .map(([, peer]) => pick(peer.tripsMs))
     return tripsMs.toSorted((a, b) => a - b)[state.quorum - 2]
   }
 

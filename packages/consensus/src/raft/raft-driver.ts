@@ -21,6 +21,7 @@ import { Abstention, pollOf } from './abstention.ts'
 import { Checks } from './checks.ts'
 import { Handover, type HandoverHost } from './handover.ts'
 import { RAFT_DEFAULTS, type RaftHost, type RaftOptions } from './host.ts'
+import { HungWrites } from './hung-writes.ts'
 import { readRaftPacket } from './incoming.ts'
 import { assertRaftStep } from './invariants.ts'
 import { isTurnToSealRaft } from './leading.ts'
@@ -62,6 +63,7 @@ export class RaftDriver implements BuiltInEngine {
   readonly #pauses: Pauses
   readonly #times: WorkTimes
   readonly #pace: PaceWatch
+  readonly #writes: HungWrites
   readonly #step: typeof raftStep
   readonly #logger: Logger
   readonly #inbox = new Inbox()
@@ -121,7 +123,13 @@ export class RaftDriver implements BuiltInEngine {
       logger: this.#logger,
       times: this.#times,
       peers,
+      hungWrite: () => this.#writes.kind,
       send: (to, message) => this.#sender.post(to, () => encodePaceMessage(message)),
+    })
+    this.#writes = new HungWrites({
+      keepalive: this.#sender.keepalive,
+      logger: this.#logger,
+      onChange: () => this.#state && this.#pace.announce(this.#state),
     })
     this.#loop = new WorkLoop({
       clock: this.#clock,
@@ -176,8 +184,11 @@ export class RaftDriver implements BuiltInEngine {
 
   status(): ConsensusStatus {
     const slowSealers = this.#state && this.#pace.slowSealers(this.#state)
+    const state = this.#state ?? viewChain(this.#host)
+    // A node whose write hangs reads no messages, so the leader that it knows may have been replaced.
+    const known = this.#writes.kind === undefined ? state : { ...state, leader: undefined }
     return {
-      ...raftStatusOf(this.#state ?? viewChain(this.#host), this.#attendance),
+      ...raftStatusOf(known, this.#attendance),
       ...(this.#abstention && { votesAfterBlock: this.#abstention.lastBlock }),
       ...(slowSealers && { slowSealers }),
       ...defectsOf(this.#host.pool),
@@ -299,7 +310,7 @@ export class RaftDriver implements BuiltInEngine {
     await this.#trySeal(this.#state)
     // This write comes last: the next check extends the deadlines by its time, so a slow disk causes no election.
     const write = isCheckDue && this.#state && this.#votes.storeSequences(this.#state)
-    if (write) await this.#sender.keepalive.during(write, this.#state)
+    if (write) await this.#writes.during('votes', write, this.#state)
   }
 
   async #trySeal(state: RaftState): Promise<void> {
@@ -414,10 +425,9 @@ export class RaftDriver implements BuiltInEngine {
   }
 
   async #carryOut(effect: RaftEffect, state: RaftState): Promise<RaftEvent | undefined> {
-    const { keepalive } = this.#sender
     if (effect.type === 'persist')
-      return keepalive.during(this.#votes.persist(effect.record, state), state)
-    if (effect.type === 'commit') return keepalive.during(this.#commit(effect), state)
+      return this.#writes.during('votes', this.#votes.persist(effect.record, state), state)
+    if (effect.type === 'commit') return this.#writes.during('commits', this.#commit(effect), state)
     return void this.#sender.carryOut(this.#previews.withoutCopies(effect, state), state)
   }
 

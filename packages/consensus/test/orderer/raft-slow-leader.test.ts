@@ -98,9 +98,21 @@ describe('a slow Raft leader', () => {
       )
       expect(slowMs).toBeLessThan(1.5 * deadMs!)
       expect(run.leaders).toHaveLength(1)
-      expect(run.warnings).toEqual([[slow, expect.stringContaining(cause)]])
+      const warnings = ms > 5000 ? ['does not end', cause] : [cause]
+      expect(run.warnings).toEqual(warnings.map((text) => [slow, expect.stringContaining(text)]))
     },
   )
+
+  it.each([
+    ['votes', 'the write of a vote does not end'],
+    ['commits', 'the commit of a block does not end'],
+  ])('whose %s hang warns once, without waiting for their end', async (hungKind, warning) => {
+    const run = new Run(3)
+    const hung = await run.firstLeader()
+    run.delayMs = (member, kind) => (member === hung && kind === hungKind ? 1e9 : 0)
+    await run.load((hung + 1) % 3, 20_000)
+    expect(run.warnings).toEqual([[hung, expect.stringContaining(warning)]])
+  })
 
   it('leads again when it has recovered', async () => {
     const run = new Run(3)
