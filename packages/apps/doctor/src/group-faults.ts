@@ -38,6 +38,15 @@ export async function checkFaults(
   ]
 }
 
+/** Whether the node names itself as slow because of its writes. That explains why it lacks blocks, or knows no leader. */
+export async function hasSlowStorage(group: number, ask: Ask, nodeId: string): Promise<boolean> {
+  const faults = recordOf((await ask(getGroupFaults.name, [group])).result)
+  const own = listOf(faults['slowSealers'])
+    .map(recordOf)
+    .find((one) => one['nodeId'] === nodeId)
+  return own?.['cause'] === 'votes' || own?.['cause'] === 'commits'
+}
+
 function findingOf(transaction: unknown, group: number): Finding {
   const { hash, contract, selector, defect, isDropped, agoMs } = recordOf(transaction)
   const [detail, remedy] =

@@ -16,7 +16,7 @@ import type { Stall } from '@bcos-ts/protocol/internal/ports'
 import { forwardedSealers } from '@bcos-ts/provision/internal/organisation'
 import { checkContractVersions } from './contract-versions.ts'
 import { failed, type Finding, ok, skipped, type Text, warning, wrong } from './finding.ts'
-import { checkFaults } from './group-faults.ts'
+import { checkFaults, hasSlowStorage } from './group-faults.ts'
 import { say } from './messages.ts'
 import { type Ask, listOf, numberOf, type RunningNodeView, textOf } from './node-rpc.ts'
 
@@ -111,18 +111,19 @@ async function checkGroup(
   }
   const members = await readMembers(groupId, ask)
   const forwarded = forwardedSealers((await ask('getConsensusProgress', [groupId])).result)
+  const hasSlowWrites = await hasSlowStorage(groupId, ask, running.nodeId)
   return [
     checkGenesis(name('Genesis'), hash, genesisHashOf(genesis, suite)),
     checkRole(name('Role'), members, running.nodeId),
     checkQuorum(name('Sealers'), { members, consensusType, forwarded, nameOf }, running),
-    await checkHeight(name('Height'), { groupId, ask }, timers),
+    await checkHeight(name('Height'), { groupId, ask, hasSlowWrites }, timers),
     ...(await checkContractVersions(groupId, running, nameOf, members.sealers)),
     ...(await checkFaults(groupId, ask, nameOf)),
     await checkClock(name('Clock'), { groupId, ask }, clock),
     (await checkStall(name('Progress'), groupId, running)) ??
       (await checkConsensus(
         name('Progress'),
-        { members, genesis, nodeId: running.nodeId },
+        { members, genesis, nodeId: running.nodeId, hasSlowWrites },
         ask,
         timers,
       )),
@@ -208,7 +209,12 @@ function checkQuorum(
 
 const CONNECT = say('sealersRemedy')
 
-async function checkHeight(check: Text, question: GroupQuestion, timers: Timers): Promise<Finding> {
+/** Whether the node has the blocks of its peers, or gets them soon. */
+export async function checkHeight(
+  check: Text,
+  question: NodeQuestion,
+  timers: Timers,
+): Promise<Finding> {
   const { groupId, ask } = question
   const status = recordOf((await ask('getSyncStatus', [groupId])).result)
   const own = numberOf(status['blockNumber'])
@@ -229,8 +235,8 @@ async function checkHeight(check: Text, question: GroupQuestion, timers: Timers)
   if (own >= best || (await reaches(best, question, timers)))
     return ok(check, say('heightEqual', { block: best, count: peers.length }))
   return status['isSyncing'] === true
-    ? warning(check, say('heightSyncing', { block: own, best }), say('waitRemedy'))
-    : wrong(check, say('heightStuck', { block: own, best }), say('heightRemedy'))
+    ? warning(check, say('heightSyncing', { block: own, best }), remedyOf(question, 'waitRemedy'))
+    : wrong(check, say('heightStuck', { block: own, best }), remedyOf(question, 'heightRemedy'))
 }
 
 /** Whether the node gets a block soon. The number of missing blocks says little: two can be a moment, and one an hour. */
@@ -254,6 +260,16 @@ interface GroupQuestion {
   readonly groupId: number
   readonly ask: Ask
 }
+
+interface NodeQuestion extends GroupQuestion {
+  /** Whether the node reports that its own storage is slow or hangs. */
+  readonly hasSlowWrites: boolean
+}
+
+const remedyOf = (
+  question: NodeQuestion,
+  usual: 'heightRemedy' | 'waitRemedy' | 'noLeaderRemedy',
+): Text => say(question.hasSlowWrites ? 'slowStorageRemedy' : usual)
 
 /**
  * Blocks contain the time of the sealers, so a block from the future means that this host's clock is late. Nodes of
@@ -321,10 +337,12 @@ async function checkConsensus(
     members,
     genesis: { groupId, consensusType, engine },
     nodeId,
+    hasSlowWrites,
   }: {
     readonly members: Members
     readonly genesis: GroupSettings['genesis']
     readonly nodeId: string
+    readonly hasSlowWrites: boolean
   },
   ask: Ask,
   timers: Timers,
@@ -333,19 +351,15 @@ async function checkConsensus(
   if (!members.sealers.includes(nodeId)) {
     return skipped(check, say('onlySealers'))
   }
-  if (consensusType === 'raft') return checkLeader(check, groupId, ask, timers)
+  if (consensusType === 'raft') return checkLeader(check, { groupId, ask, hasSlowWrites }, timers)
   return members.working.includes(nodeId)
     ? checkProgress(check, groupId, ask, timers)
     : skipped(check, say('notWorking'))
 }
 
 /** An idle Raft group shows no activity, but it has a leader. */
-async function checkLeader(
-  check: Text,
-  groupId: number,
-  ask: Ask,
-  timers: Timers,
-): Promise<Finding> {
+async function checkLeader(check: Text, question: NodeQuestion, timers: Timers): Promise<Finding> {
+  const { groupId, ask } = question
   for (let waitedMs = 0; waitedMs < PROGRESS_MS; waitedMs += POLL_MS) {
     const [status] = listOf((await ask('getConsensusStatus', [groupId])).result)
     const leader = textOf(recordOf(status)['leaderId'])
@@ -354,7 +368,7 @@ async function checkLeader(
     }
     await sleep(timers, POLL_MS)
   }
-  return wrong(check, say('noLeader'), say('noLeaderRemedy'))
+  return wrong(check, say('noLeader'), remedyOf(question, 'noLeaderRemedy'))
 }
 
 /** Whether block or view change during the check. */

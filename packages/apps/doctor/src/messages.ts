@@ -112,7 +112,10 @@ const TEXTS = {
   heightSyncing: 'block {block} of {best}, synchronising',
   waitRemedy: 'Wait: it catches up.',
   heightStuck: 'block {block} of {best}, and does not catch up',
-  heightRemedy: 'See its log for "a block cannot be added".',
+  heightRemedy:
+    'See its log for "block cannot be added". Without that line, check whether its disk or database server still completes writes.',
+  slowStorageRemedy:
+    'It reports that its storage is slow or hangs. Check its disk or database server.',
   resultRemedy: 'Run bcos-ts difference: it names the first receipt and row that differ.',
   genesisForeignRemedy:
     'All members need the same group.N.genesis; those that differ are another chain.',
@@ -147,7 +150,7 @@ const TEXTS = {
   onlySealers: 'only sealers see views pass while no transaction comes',
   notWorking: 'it is not the turn of this sealer to work',
   leads: '{leader}… leads',
-  noLeader: 'no leader is elected',
+  noLeader: 'this node knows no leader',
   noLeaderRemedy: 'A majority of the sealers must be connected: see the rows of sealers and peers.',
   advances: 'from block {fromBlock}, view {fromView} to block {block}, view {view}',
   standsStill: 'stands still at block {block}, view {view}',
