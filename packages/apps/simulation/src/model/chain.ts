@@ -285,11 +285,15 @@ export class ModelChain implements BlockStore {
     return value === undefined ? undefined : { value: String(value), enableNumber: 0 }
   }
 
-  // Only clients use these methods.
-
-  numberOf(): number | undefined {
+  numberOf(hash: string): number | undefined {
+    for (let number = this.#height; number >= 0; number--) {
+      const own = this.hashOf(number)
+      if (own !== undefined && toHex(own) === hash) return number
+    }
     return undefined
   }
+
+  // Only clients use these methods.
 
   transaction(): undefined {
     return undefined
