@@ -21,11 +21,13 @@ import { Abstention, pollOf } from './abstention.ts'
 import { Checks } from './checks.ts'
 import { Handover, type HandoverHost } from './handover.ts'
 import { RAFT_DEFAULTS, type RaftHost, type RaftOptions } from './host.ts'
+import { HungWrites } from './hung-writes.ts'
 import { readRaftPacket } from './incoming.ts'
 import { assertRaftStep } from './invariants.ts'
 import { isTurnToSealRaft } from './leading.ts'
 import { decodePaceMessage, encodePaceMessage } from './pace-messages.ts'
 import { PaceWatch } from './pace-watch.ts'
+import { Pauses } from './pauses.ts'
 import { decodePreviewMessage } from './preview-messages.ts'
 import { Previews } from './previews.ts'
 import { withoutImpossibleTerm } from './record.ts'
@@ -58,8 +60,10 @@ export class RaftDriver implements BuiltInEngine {
   readonly #votes: VoteWriter
   readonly #checks: Checks
   readonly #handover: Handover
+  readonly #pauses: Pauses
   readonly #times: WorkTimes
   readonly #pace: PaceWatch
+  readonly #writes: HungWrites
   readonly #step: typeof raftStep
   readonly #logger: Logger
   readonly #inbox = new Inbox()
@@ -85,7 +89,8 @@ export class RaftDriver implements BuiltInEngine {
     this.#clock = new SteadyClock(init.host.clock)
     this.#attendance = new Attendance(this.#clock)
     this.#logger = init.host.logger.child('CONSENSUS', 'RAFTENGINE')
-    this.#times = new WorkTimes(this.#clock)
+    this.#pauses = new Pauses(this.#clock, init.host.timers)
+    this.#times = new WorkTimes(this.#clock, this.#pauses)
     this.#sealer = new RaftSealer({
       host: this.#host,
       options: { ...RAFT_DEFAULTS, ...init.options },
@@ -118,7 +123,13 @@ export class RaftDriver implements BuiltInEngine {
       logger: this.#logger,
       times: this.#times,
       peers,
+      hungWrite: () => this.#writes.kind,
       send: (to, message) => this.#sender.post(to, () => encodePaceMessage(message)),
+    })
+    this.#writes = new HungWrites({
+      keepalive: this.#sender.keepalive,
+      logger: this.#logger,
+      onChange: () => this.#state && this.#pace.announce(this.#state),
     })
     this.#loop = new WorkLoop({
       clock: this.#clock,
@@ -161,6 +172,7 @@ export class RaftDriver implements BuiltInEngine {
       }) ?? (() => {}),
     ]
     this.#checks.postpone(this.#clock.nowMs())
+    this.#pauses.start()
     this.#isTickDue = true
     await this.#loop.start()
   }
@@ -172,8 +184,11 @@ export class RaftDriver implements BuiltInEngine {
 
   status(): ConsensusStatus {
     const slowSealers = this.#state && this.#pace.slowSealers(this.#state)
+    const state = this.#state ?? viewChain(this.#host)
+    // A node whose write hangs reads no messages, so the leader that it knows may have been replaced.
+    const known = this.#writes.kind === undefined ? state : { ...state, leader: undefined }
     return {
-      ...raftStatusOf(this.#state ?? viewChain(this.#host), this.#attendance),
+      ...raftStatusOf(known, this.#attendance),
       ...(this.#abstention && { votesAfterBlock: this.#abstention.lastBlock }),
       ...(slowSealers && { slowSealers }),
       ...defectsOf(this.#host.pool),
@@ -211,6 +226,7 @@ export class RaftDriver implements BuiltInEngine {
   #end(): void {
     for (const end of this.#subscriptions) end()
     this.#subscriptions = []
+    this.#pauses.stop()
     this.#state = undefined
   }
 
@@ -294,11 +310,11 @@ export class RaftDriver implements BuiltInEngine {
     await this.#trySeal(this.#state)
     // This write comes last: the next check extends the deadlines by its time, so a slow disk causes no election.
     const write = isCheckDue && this.#state && this.#votes.storeSequences(this.#state)
-    if (write) await this.#sender.keepalive.during(write, this.#state)
+    if (write) await this.#writes.during('votes', write, this.#state)
   }
 
   async #trySeal(state: RaftState): Promise<void> {
-    const sealing = this.#previews.trySeal(state)
+    const sealing = this.#pauses.except(() => this.#previews.trySeal(state))
     if (sealing === 'differs') return this.#submit({ type: 'handover', ...this.#moment() })
     const { proposal, untilMs } = sealing
     this.#sealAtMs = untilMs
@@ -375,7 +391,7 @@ export class RaftDriver implements BuiltInEngine {
   /** Decodes a packet, and drops a malformed one. */
   #read<T>(decode: () => T): T | undefined {
     try {
-      return decode()
+      return this.#pauses.except(decode)
     } catch (error) {
       if (!isBcosError(error)) throw error
       this.#logger.trace('Packet dropped', { reason: error.message })
@@ -409,10 +425,9 @@ export class RaftDriver implements BuiltInEngine {
   }
 
   async #carryOut(effect: RaftEffect, state: RaftState): Promise<RaftEvent | undefined> {
-    const { keepalive } = this.#sender
     if (effect.type === 'persist')
-      return keepalive.during(this.#votes.persist(effect.record, state), state)
-    if (effect.type === 'commit') return keepalive.during(this.#commit(effect), state)
+      return this.#writes.during('votes', this.#votes.persist(effect.record, state), state)
+    if (effect.type === 'commit') return this.#writes.during('commits', this.#commit(effect), state)
     return void this.#sender.carryOut(this.#previews.withoutCopies(effect, state), state)
   }
 
@@ -420,14 +435,15 @@ export class RaftDriver implements BuiltInEngine {
   async #commit({ proposal, expected }: Effect<'commit'>): Promise<RaftEvent | undefined> {
     const { chain } = this.#host
     const { number } = proposal.header
-    const executed = chain.head().number < number ? this.#sealer.execute(proposal) : undefined
+    const execute = () => this.#sealer.execute(proposal)
+    const executed = chain.head().number < number ? this.#pauses.except(execute) : undefined
     const hash = executed === undefined ? undefined : toHex(executed.hash)
     const isOther = expected !== undefined && hash !== undefined && hash !== expected
     if (isOther) return { type: 'mismatched', hash: expected, ...this.#moment() }
     if (executed !== undefined) {
       try {
         const end = this.#times.begin(number, 'commits')
-        await this.#host.sync.yieldTo(chain.commit(executed, []))
+        await this.#host.sync.yieldTo(this.#pauses.except(() => chain.commit(executed, [])))
         end()
       } catch (error) {
         const isOvertaken = chain.head().number >= number
