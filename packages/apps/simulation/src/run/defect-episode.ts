@@ -47,6 +47,8 @@ export async function runDefects(init: EpisodesInit): Promise<void> {
     () => ordinary.every(({ hashText }) => checker.isMined(hashText, Infinity)),
     'the values beside one with differing results are not committed',
   )
+  // A sealer whose disk is slower than the load never votes in time, and the drop may need its result.
+  clients.isPaused = true
   await expect(
     () =>
       defective.every(
