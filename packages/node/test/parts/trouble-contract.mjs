@@ -1,4 +1,5 @@
 /** A native contract that blocks the thread of its group, or ends it. In JavaScript, so that threads need no loader. */
+import { spawnSync } from 'node:child_process'
 import { existsSync, writeFileSync } from 'node:fs'
 import { concatBytes } from '@bcos-ts/common'
 import { standardSuite } from '@bcos-ts/crypto'
@@ -7,7 +8,8 @@ import { encodeAbi, selectorOf } from '@bcos-ts/protocol/abi'
 
 export const TROUBLE = '5fff'.padStart(40, '0')
 
-const sleepingPlace = new Int32Array(new SharedArrayBuffer(4))
+/** Waits for a file. A wait for another process cannot be interrupted, as a loop in the contract would be. */
+const WAIT = `setInterval(() => fs.existsSync(process.argv[1]) && process.exit(), 10); setTimeout(process.exit, 300_000)`
 
 export const trouble = {
   name: 'Trouble',
@@ -19,7 +21,7 @@ export const trouble = {
     native('waitFor(string file) returns (uint256)', {
       permission: 'anybody',
       run(_, file) {
-        while (!existsSync(file)) Atomics.wait(sleepingPlace, 0, 0, 10)
+        if (!existsSync(file)) spawnSync(process.execPath, ['-e', WAIT, file], { stdio: 'ignore' })
         return 1n
       },
     }),
