@@ -254,7 +254,9 @@ describe.skipIf(reason !== undefined)(`pages when something fails${note}`, () =>
       await page.locator('.empty').waitFor()
       await untilNoticed(SILENT)
       await page.getByRole('link', { name: 'Find the cause' }).click()
-      await sees(page, 'accepts connections, but the node does not answer')
+      await expect
+        .poll(async () => (await textsOf('main')).join(), PATIENCE)
+        .toContain('accepts connections, but the node does not answer')
       expect(await barriersOf(page)).toEqual([])
       await page.locator('.menu summary').click()
       await press(page, 'Log out')
