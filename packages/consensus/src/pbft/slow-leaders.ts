@@ -14,6 +14,8 @@ import { turnUntil, waitedUpMs } from './turn.ts'
 const ALLOWED_SHARE = 1 / 3
 /** Shorter waits are the noise of a machine. */
 const ALLOWED_MS_MIN = 20
+/** No wait is late at this allowed time. A higher one would only hide a slow leader for longer after one very long turn. */
+const ALLOWED_MS_MAX = 4000
 /** A leader is slow when its excess adds up to more than this. One turn adds at most as much, so a single mishap is not enough. */
 const EXCESS_MS_MAX = 3000
 /** A leader is also slow after this many late turns in a row. */
@@ -127,7 +129,9 @@ export function recordsAfterBlock(state: PbftState, nowMs: number): Records {
   const change = (index: number, part: Partial<LeaderRecord>): void =>
     void leaders.set(index, { ...(leaders.get(index) ?? NO_RECORD), ...part })
   const turns = withEndedTurn(state, nowMs)
-  for (const [index, turn] of turns) change(index, averaged(leaders.get(index) ?? NO_RECORD, turn))
+  const turnMsMax = ALLOWED_MS_MAX / (ALLOWED_SHARE * committee.working.length)
+  for (const [index, turn] of turns)
+    change(index, averaged(leaders.get(index) ?? NO_RECORD, turn, turnMsMax))
   // The first block of a committee has no parent here. Its new members learn of their turn late.
   if (parent === undefined) return leaders
   const votedAtMs = parent.votedAtMs.get(parent.proposer) ?? Infinity
@@ -141,13 +145,13 @@ export function recordsAfterBlock(state: PbftState, nowMs: number): Records {
   return leaders
 }
 
-function averaged(record: LeaderRecord, turn: EndedTurn): Partial<LeaderRecord> {
+function averaged(record: LeaderRecord, turn: EndedTurn, msMax: number): Partial<LeaderRecord> {
   if (turn.isMissed && record.probationUntilMs !== undefined) return {}
   // A slow leader must not raise the measure by keeping its block from another one, which is then late too.
   const tookMs = turn.tookMs - Math.max(0, turn.waitedMs - Math.max(turn.ownMs, record.echoMs))
   const { turnMs = tookMs } = record
   // The average rises faster than it falls, so a group that slows down as a whole blames nobody.
-  return { turnMs: turnMs + (tookMs - turnMs) / (tookMs > turnMs ? 2 : 4) }
+  return { turnMs: Math.min(msMax, turnMs + (tookMs - turnMs) / (tookMs > turnMs ? 2 : 4)) }
 }
 
 function judged(
