@@ -9,6 +9,7 @@ import type { CryptoSuite } from '@bcos-ts/protocol/ports'
 import type { Activity } from '../attendance.ts'
 import { bindingOf, prepareBinding, viewChangeBinding } from '../pbft/binding.ts'
 import {
+  hasMissedRequest,
   isBehind,
   judgePlace,
   refusesLockProof,
@@ -224,7 +225,8 @@ function readViewChange(context: ReadingContext, envelope: Envelope, from: numbe
   const { index, height, view, hash } = body
   const change = { height, view, hash }
   const stale = refusesViewChange(state, index, change)
-  const wantsAnswer = index === from && isBehind(state, { from, change }, nowMs)
+  const wantsAnswer =
+    index === from && (isBehind(state, { from, change }, nowMs) || hasMissedRequest(state, change))
   if (stale !== undefined && !wantsAnswer)
     return { reason: stale, ...ownPart('viewChange', body, from, state.head.number - 1) }
   if (!isBoundTo(body, viewChangeBinding(hash, suite))) return dropped('the binding does not match')

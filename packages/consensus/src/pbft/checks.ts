@@ -127,6 +127,16 @@ export function isBehind(
   return change.view === state.view && nowMs - state.lastConsensusMs >= CATCH_UP_AFTER_MS
 }
 
+/**
+ * Whether a sealer has only now reached this height, and may have missed this node's open request. No request is for view 0, so that one
+ * tells a position, as a sealer does that begins to work in rPBFT. The answer has a higher view, so it causes no further one.
+ */
+export function hasMissedRequest({ head, view, toView }: PbftState, change: ViewChange): boolean {
+  return (
+    change.view === 0 && toView > view && change.height === head.number && change.hash === head.hash
+  )
+}
+
 /** Reason to ignore a view change, or `undefined`. */
 export function refusesViewChange(
   state: PbftState,

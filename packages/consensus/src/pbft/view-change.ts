@@ -3,7 +3,7 @@
  * @module
  */
 import { isSealer, leaderOf } from '../committee.ts'
-import { isBehind, refusesViewChange } from './checks.ts'
+import { hasMissedRequest, isBehind, refusesViewChange } from './checks.ts'
 import { viewOfCppSealers } from './cpp-sealers.ts'
 import { type Draft, update } from './draft.ts'
 import { offerLock, persistVotes } from './lock.ts'
@@ -88,6 +88,12 @@ export function onViewChange(draft: Draft, event: ViewChangeEvent): void {
   const { index, change, from } = event
   if (index === from && isBehind(draft.state, { from, change }, draft.nowMs))
     tellPosition(draft, from, change.view)
+  else if (index === from && hasMissedRequest(draft.state, change))
+    draft.effects.push({
+      type: 'sendViewChange',
+      change: { ...change, view: draft.state.toView },
+      to: from,
+    })
   if (refusesViewChange(draft.state, index, change) !== undefined) return
   update(draft, { viewChanges: new Map(draft.state.viewChanges).set(index, change) })
 }
