@@ -35,6 +35,8 @@ export class PrepareTree implements Spreading {
   readonly #held = new LruMap<HashText, SignedBody>(HELD_MAX)
   readonly #passedOn = new LruMap<string, true>(REMEMBERED_MAX)
   readonly #requestedFor = new LruMap<string, true>(REMEMBERED_MAX)
+  /** The sealers whose votes have come in time, for each of the last heights. */
+  readonly #voters = new LruMap<number, Set<NodeId>>(HELD_MAX)
   readonly #waiting = new Set<() => void>()
 
   constructor(host: TreeHost, options: RpbftOptions, plain: Spreading) {
@@ -68,12 +70,13 @@ export class PrepareTree implements Spreading {
     this.#held.set(body.hash, body)
     const { ttl, isTtlOptimized } = this.#options
     const payload = encodeEnvelope({ ...packet, ttl, forward: isTtlOptimized ? [] : undefined })
-    this.#sendToChildren({ committee, root: committee.self, packetType, payload, from: undefined })
+    this.#sendToChildren({ committee, body, packetType, payload, from: undefined })
   }
 
   passOn(passage: Passage, committee: Committee, height: number): void {
     const { envelope, body, packetType, from } = passage
     if (envelope.packetId !== PacketId.prepare) {
+      if (envelope.packetId !== PacketId.viewChange) this.#noteVote(body.height, passage.owner)
       this.#plain.passOn(passage, committee, height)
       return
     }
@@ -85,7 +88,7 @@ export class PrepareTree implements Spreading {
     // received an announcement from others.
     if (packetType !== PbftPacketType.wantedPrepare) {
       const payload = encodeEnvelope(envelope)
-      this.#sendToChildren({ committee, root: index, packetType, payload, from })
+      this.#sendToChildren({ committee, body, packetType, payload, from })
     }
     if (!envelope.isEmptyBlock) this.#announce(committee, { height: number, view, index, hash })
   }
@@ -107,25 +110,40 @@ export class PrepareTree implements Spreading {
     this.#waiting.clear()
   }
 
+  #noteVote(height: number, voter: NodeId): void {
+    this.#voters.set(height, (this.#voters.get(height) ?? new Set<NodeId>()).add(voter))
+  }
+
+  /** A child that has not voted on the last block may lag, and then forwards nothing yet. So its children get the proposal from here too. */
   #sendToChildren(message: {
     readonly committee: Committee
-    /** Index of the leader. */
-    readonly root: number
+    readonly body: Pick<SignedBody, 'height' | 'index'>
     readonly packetType: number
     readonly payload: Uint8Array
     readonly from: NodeId | undefined
   }): void {
-    const { committee, root, packetType, payload, from } = message
-    const { children } = this.#place(committee, root)
-    const targets = children.filter((id) => id !== from)
+    const { committee, body, packetType, payload, from } = message
+    const connected = this.#reachable(committee)
+    const voters = this.#voters.get(body.height - 1)
+    const inStep = connected.filter((id) => voters?.has(id) ?? true)
+    const children = [connected, inStep].flatMap(
+      (relays) => this.#place(committee, body.index, relays).children,
+    )
+    const targets = [...new Set(children)].filter((id) => id !== from)
     this.#host.network.multicast(targets, { protocolId: this.protocolId, packetType, payload })
   }
 
-  #place(committee: Committee, root: number): ReturnType<typeof placeInTree> {
+  #place(
+    committee: Committee,
+    root: number,
+    relays: readonly NodeId[] = this.#reachable(committee),
+  ): ReturnType<typeof placeInTree> {
     const { self } = this.#host
     const { workingIds: consensusNodes } = committee
-    const reachable = new Set(this.#reachable(committee))
-    return placeInTree({ self, consensusNodes, reachable }, committee.working.indexOf(root))
+    return placeInTree(
+      { self, consensusNodes, reachable: new Set(relays) },
+      committee.working.indexOf(root),
+    )
   }
 
   #reachable({ workingIds }: Committee): NodeId[] {
