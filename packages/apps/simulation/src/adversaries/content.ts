@@ -5,6 +5,7 @@
 import { utf8 } from '@bcos-ts/common'
 import type { PbftHost, Proposal } from '@bcos-ts/consensus'
 import type { Transaction, TransactionFields } from '@bcos-ts/protocol'
+import { SEALED_BYTES_MAX } from '@bcos-ts/protocol/internal'
 import type { KeyPair } from '@bcos-ts/protocol/ports'
 import { ENDLESS_GAS, modelTransaction } from '../model/transaction.ts'
 import type { AdversaryKind } from './adversary.ts'
@@ -15,10 +16,10 @@ const NONCES = { first: 2 ** 31, count: 2 ** 30 }
 /** From just above the limit to ten years. */
 const LEADS_MS = [25_000, 3_600_000, 315_360_000_000]
 
-/** A host whose pool adds to the blocks of this leader, and never objects. */
+/** A host whose pool adds to the blocks and the hand-overs of this sealer, and never objects. */
 function smuggling(
   host: PbftHost,
-  extra: (honest: readonly Transaction[]) => Transaction | undefined,
+  extra: (honest: readonly Transaction[], isHandOver: boolean) => Transaction | undefined,
 ): PbftHost {
   const { pool, executor } = host
   return {
@@ -38,7 +39,8 @@ function smuggling(
       disputedHazards: () => [],
       fetch: (limit, except, bytesMax) => {
         const honest = pool.fetch(limit, except, bytesMax)
-        const smuggled = honest.length === 0 ? undefined : extra(honest)
+        const smuggled =
+          honest.length === 0 ? undefined : extra(honest, bytesMax !== SEALED_BYTES_MAX)
         return smuggled === undefined ? honest : [...honest, smuggled]
       },
     },
@@ -63,10 +65,11 @@ export const replayingLeader: AdversaryKind = {
   companion: 'shipping',
   behave: (tools) => ({
     alterHost: (host) =>
-      smuggling(host, ([first]) => {
+      smuggling(host, ([first], isHandOver) => {
         const { prng } = tools
         const earlier = host.chain.block(prng.below(host.chain.head().number + 1))
-        const victim = prng.chance(0.5) ? first : earlier?.transactions.at(-1)
+        // Outside of a block that has both, a second transaction with a waiting nonce is valid.
+        const victim = prng.chance(0.5) && !isHandOver ? first : earlier?.transactions.at(-1)
         if (victim === undefined || prng.chance(0.5)) return victim
         return forged(tools, { nonce: victim.nonce })
       }),
