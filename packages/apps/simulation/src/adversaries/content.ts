@@ -7,7 +7,7 @@ import type { PbftHost, Proposal } from '@bcos-ts/consensus'
 import type { Transaction, TransactionFields } from '@bcos-ts/protocol'
 import { SEALED_BYTES_MAX } from '@bcos-ts/protocol/internal'
 import type { KeyPair } from '@bcos-ts/protocol/ports'
-import { ENDLESS_GAS, modelTransaction } from '../model/transaction.ts'
+import { DIFFERING_GAS, ENDLESS_GAS, modelTransaction } from '../model/transaction.ts'
 import type { AdversaryKind } from './adversary.ts'
 import type { Toolbox } from './toolbox.ts'
 
@@ -71,7 +71,8 @@ export const replayingLeader: AdversaryKind = {
         // Outside of a block that has both, a second transaction with a waiting nonce is valid.
         const victim = prng.chance(0.5) && !isHandOver ? first : earlier?.transactions.at(-1)
         if (victim === undefined || prng.chance(0.5)) return victim
-        return forged(tools, { nonce: victim.nonce })
+        // A defective transaction is dropped, so its nonce stays free.
+        return victim.gas === DIFFERING_GAS ? victim : forged(tools, { nonce: victim.nonce })
       }),
   }),
 }
