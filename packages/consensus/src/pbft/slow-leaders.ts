@@ -124,7 +124,8 @@ export function withEndedTurn(state: PbftState, nowMs: number): PbftState['ended
 /** The records after the block of this state's round. A block that synchronisation has brought shows nothing about its leaders. */
 export function recordsAfterBlock(state: PbftState, nowMs: number): Records {
   const { round, committee, parent, cppSealers } = state
-  if (round?.stage !== 'committing') return state.leaders
+  // The first block of a committee has no parent here. Its new members learn of their turn late, so it shows nothing either.
+  if (round?.stage !== 'committing' || parent === undefined) return state.leaders
   const leaders = new Map(state.leaders)
   const change = (index: number, part: Partial<LeaderRecord>): void =>
     void leaders.set(index, { ...(leaders.get(index) ?? NO_RECORD), ...part })
@@ -132,8 +133,6 @@ export function recordsAfterBlock(state: PbftState, nowMs: number): Records {
   const turnMsMax = ALLOWED_MS_MAX / (ALLOWED_SHARE * committee.working.length)
   for (const [index, turn] of turns)
     change(index, averaged(leaders.get(index) ?? NO_RECORD, turn, turnMsMax))
-  // The first block of a committee has no parent here. Its new members learn of their turn late.
-  if (parent === undefined) return leaders
   const votedAtMs = parent.votedAtMs.get(parent.proposer) ?? Infinity
   change(parent.proposer, { echoMs: votedAtMs - parent.committedAtMs })
   for (const [index, turn] of turns) {
@@ -169,6 +168,8 @@ function judged(
       return { isPassedOver: isLate && (record.isPassedOver || isMissed || !mayLackWork) }
     return { probationUntilMs: undefined, isPassedOver: false }
   }
+  // A long wait whose cause is unknown neither blames the leader nor clears it.
+  if (!isLate && !isOwn && waitedMs - explainedMs > allowed) return {}
   const excessMs = Math.max(0, record.excessMs + overMs)
   const lateTurns = isLate ? record.lateTurns + 1 : 0
   if (mayLackWork) return { excessMs: Math.min(excessMs, EXCESS_MS_MAX), lateTurns }

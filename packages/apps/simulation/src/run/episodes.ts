@@ -62,6 +62,7 @@ export class Episodes {
   async runDefects(): Promise<void> {
     const { prng, clients } = this.#init
     await this.#catchUp([])
+    await this.#drainLinks()
     clients.isPaused = prng.chance(0.5)
     await runDefects(this.#init)
     clients.isPaused = false
@@ -206,6 +207,14 @@ export class Episodes {
     const boundMs = CATCH_UP_MS + liarsMs + progressBoundMs(site, sum(sizes)) * (1 + missed / 8)
     if (await this.#until(() => lagging() === undefined, boundMs)) return
     checker.fail(lagging() ?? 0, `progress: it does not catch up with block ${checker.height()}`)
+  }
+
+  /** Late copies of large values can hold a narrow link after their block, which is no part of the next deadline. */
+  async #drainLinks(): Promise<void> {
+    const { cluster, site, honest } = this.#init
+    const isBusy = (from: number): boolean =>
+      honest.some((to) => cluster.network.isArriving(from, to))
+    await this.#until(() => !honest.some(isBusy), progressBoundMs(site, SEALED_BYTES_MAX))
   }
 
   #heightOf(machine: number): number {
