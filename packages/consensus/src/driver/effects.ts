@@ -178,14 +178,19 @@ export class Effects {
   }
 
   /** Whether to send a proposal as transaction hashes. Nodes of this implementation read hashes whatever their own option says. */
-  #isByHashes({ proposal, isAgain, to }: Effect<'propose'>, { committee }: PbftState): boolean {
+  #isByHashes(
+    { proposal, isAgain, to }: Effect<'propose'>,
+    { committee, cppSealers }: PbftState,
+  ): boolean {
     const { options, host, isBcosTsPeer } = this.#init
     const isRepeatedToOurs = to !== undefined && isBcosTsPeer(committee.sealers[to] ?? '')
     if (isRepeatedToOurs) return true
     if (options.isPrepareByHashes) return !isAgain || isLarge(proposal.block)
     const reads = (id: NodeId): boolean =>
       id === host.self || !host.network.isConnected(id) || isBcosTsPeer(id)
-    return isLarge(proposal.block) && committee.workingIds.every(reads)
+    // A sealer of rPBFT that has only rested since this node's start is not known by its votes.
+    const hasCpp = host.pool.hasCppMembers() || cppSealers.size > 0
+    return isLarge(proposal.block) && (!hasCpp || committee.workingIds.every(reads))
   }
 
   /**

@@ -20,6 +20,8 @@ const ALLOWED_MS_MAX = 4000
 const EXCESS_MS_MAX = 3000
 /** A leader is also slow after this many late turns in a row. */
 const LATE_TURNS_MAX = 8
+/** A turn that has timed out without a proposal counts as this many, because all clients have waited for it. */
+const TIMEOUT_TURNS = 3
 /** A leader that lags shows that the cause is its own by taking this share of the allowed time for a step that depends on nobody else. */
 const OWN_SHARE = 1 / 4
 /** A silent leader for which this node has waited less than this was skipped, and had no turn. */
@@ -171,7 +173,8 @@ function judged(
   // A long wait whose cause is unknown neither blames the leader nor clears it.
   if (!isLate && !isOwn && waitedMs - explainedMs > allowed) return {}
   const excessMs = Math.max(0, record.excessMs + overMs)
-  const lateTurns = isLate ? record.lateTurns + 1 : 0
+  const weight = isMissed && waitedMs >= SKIPPED_MS ? TIMEOUT_TURNS : 1
+  const lateTurns = isLate ? record.lateTurns + weight : 0
   if (mayLackWork) return { excessMs: Math.min(excessMs, EXCESS_MS_MAX), lateTurns }
   if (excessMs <= EXCESS_MS_MAX && lateTurns < LATE_TURNS_MAX) return { excessMs, lateTurns }
   return { excessMs: 0, lateTurns: 0, probationUntilMs: nowMs + PROBATION_MS, isPassedOver: true }

@@ -431,7 +431,8 @@ export class GossipDriver {
 
   #sendGathered(gathered: readonly Transaction[]): void {
     const hashes = gathered.map(({ hashText }) => hashText)
-    this.#submit({ type: 'submitted', hashes, bytes: encodedBytesOf(gathered) })
+    const { lagging } = this.head
+    this.#submit({ type: 'submitted', hashes, bytes: encodedBytesOf(gathered), lagging })
     // Frees the signers' public keys, which only the first transmission includes.
     for (const transaction of gathered) transaction.dropSigner()
   }

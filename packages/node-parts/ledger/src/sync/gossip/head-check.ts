@@ -16,6 +16,8 @@ import type { BlockStore } from '@bcos-ts/protocol/ports'
 import { pointOfBlock } from '../blocks/synced-block.ts'
 import type { GroupView } from '../group-view.ts'
 
+/** A member in step can be this many blocks behind when its status arrives. */
+const LAG_BLOCKS = 2
 /**
  * The probe that this node sends to be sure that it has a peer's latest status: the answer arrives
  * after all earlier statuses. It asks for block 0, because C++ nodes answer no request for a
@@ -73,6 +75,8 @@ interface Round {
 }
 
 export class HeadCheck {
+  /** The members whose last status was several blocks behind this node. */
+  readonly lagging: Set<NodeId> = new Set()
   readonly #host: HeadCheckHost
   /** The latest height that each connected member has claimed. */
   readonly #heights = new Map<NodeId, number>()
@@ -131,6 +135,7 @@ export class HeadCheck {
     for (const id of this.#heights.keys()) {
       if (present.has(id)) continue
       this.#heights.delete(id)
+      this.lagging.delete(id)
       this.#open.delete(id)
     }
     if (present.size > 0)
@@ -140,6 +145,8 @@ export class HeadCheck {
   /** Records the height in a status message. Call this only for members of the group. */
   onStatus(from: NodeId, height: number): void {
     this.#heights.set(from, height)
+    if (height + LAG_BLOCKS < this.#host.chain.height()) this.lagging.add(from)
+    else this.lagging.delete(from)
     this.#everHeard.add(from)
     this.#round?.heard.add(from)
   }

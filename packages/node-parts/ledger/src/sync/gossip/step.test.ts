@@ -44,6 +44,17 @@ const nodes = ids(8)
 const [self = '', friend = ''] = nodes
 
 describe('a step of gossip', () => {
+  it('lets an observer start the tree at a sealer that does not lag', () => {
+    const { feed } = machine(viewOf('observer', nodes, { members: [...nodes, 'observer'] }))
+    const lagging = new Set(nodes.slice(2))
+    const starts = nodes.flatMap((_, seed) =>
+      feed({ type: 'submitted', hashes: ['aa'], lagging, moment: { ...moment, seed } }).flatMap(
+        (effect) => (effect.type === 'send' ? effect.to : []),
+      ),
+    )
+    expect(new Set(starts)).toEqual(new Set([self, friend]))
+  })
+
   it('sends at once, and mentions fifty milliseconds later those who were left out', () => {
     const { feed, state } = machine(viewOf(self, nodes, { connected: new Set(nodes.slice(1, 7)) }))
     const effects = feed({ type: 'submitted', hashes: ['aa'], moment })

@@ -78,7 +78,13 @@ export type GossipEvent = { readonly moment: Moment } & (
   | { readonly type: 'tick' }
   | { readonly type: 'view'; readonly view: GroupView }
   /** Transactions that clients of this node added to the pool. */
-  | { readonly type: 'submitted'; readonly hashes: readonly HashText[]; readonly bytes?: number }
+  | {
+      readonly type: 'submitted'
+      readonly hashes: readonly HashText[]
+      readonly bytes?: number
+      /** Members that lag. They may be slow, and their tree may be that of an old committee. */
+      readonly lagging?: ReadonlySet<NodeId>
+    }
   /** A packet with transactions that this node does not have. `startIndex` is set when it travels along the tree. */
   | { readonly type: 'packet'; readonly from: NodeId; readonly startIndex: number | undefined }
   /** Transactions of a peer that entered the pool, and the nodes that have them. */
@@ -276,13 +282,16 @@ function onTick(state: GossipState, moment: Moment): GossipTransition {
 /** Sends complete transactions to the first nodes of the tree, or to all sealers. An announcement follows. */
 function onSubmitted(
   state: GossipState,
-  { hashes, bytes = 0 }: Extract<GossipEvent, { type: 'submitted' }>,
+  { hashes, bytes = 0, lagging }: Extract<GossipEvent, { type: 'submitted' }>,
   moment: Moment,
 ): GossipTransition {
   const { view, options } = state
   if (!isMember(view) || hashes.length === 0) return stay(state)
   const own = view.consensusNodes.indexOf(view.self)
-  const chosen = own >= 0 ? own : moment.seed % Math.max(1, view.consensusNodes.length)
+  const inStep = [...view.consensusNodes.keys()].filter(
+    (at) => lagging?.has(view.consensusNodes[at]!) !== true,
+  )
+  const chosen = own >= 0 ? own : (inStep[moment.seed % inStep.length] ?? 0)
   const to = options.isByTree ? firstTargets(treeOf(state), chosen) : reachable(view)
   const startIndex = options.isByTree ? chosen : undefined
   const effects: GossipEffect[] =
