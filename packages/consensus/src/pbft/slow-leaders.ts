@@ -155,11 +155,15 @@ function averaged(record: LeaderRecord, turn: EndedTurn, msMax: number): Partial
   return { turnMs: Math.min(msMax, turnMs + (tookMs - turnMs) / (tookMs > turnMs ? 2 : 4)) }
 }
 
+const weightOf = ({ isMissed, waitedMs }: EndedTurn): number =>
+  isMissed && waitedMs >= SKIPPED_MS ? TIMEOUT_TURNS : 1
+
 function judged(
   record: LeaderRecord,
-  { waitedMs, ownMs, isMissed, mayLackWork }: EndedTurn,
+  turn: EndedTurn,
   terms: { readonly allowed: number; readonly explainedMs: number; readonly nowMs: number },
 ): Partial<LeaderRecord> {
+  const { waitedMs, ownMs, isMissed, mayLackWork } = turn
   const { allowed, explainedMs, nowMs } = terms
   const isOwn = Math.max(ownMs, record.echoMs) > OWN_SHARE * allowed
   const overMs = Math.min((isOwn ? waitedMs : 0) - explainedMs, EXCESS_MS_MAX) - allowed
@@ -173,8 +177,7 @@ function judged(
   // A long wait whose cause is unknown neither blames the leader nor clears it.
   if (!isLate && !isOwn && waitedMs - explainedMs > allowed) return {}
   const excessMs = Math.max(0, record.excessMs + overMs)
-  const weight = isMissed && waitedMs >= SKIPPED_MS ? TIMEOUT_TURNS : 1
-  const lateTurns = isLate ? record.lateTurns + weight : 0
+  const lateTurns = isLate ? record.lateTurns + weightOf(turn) : 0
   if (mayLackWork) return { excessMs: Math.min(excessMs, EXCESS_MS_MAX), lateTurns }
   if (excessMs <= EXCESS_MS_MAX && lateTurns < LATE_TURNS_MAX) return { excessMs, lateTurns }
   return { excessMs: 0, lateTurns: 0, probationUntilMs: nowMs + PROBATION_MS, isPassedOver: true }
