@@ -22,6 +22,7 @@ import {
 } from './model/chain.ts'
 import type { ModelMessage } from './model/message.ts'
 import { isConsensusFrame } from './model/trace.ts'
+import { PREMATURE_GAS } from './model/transaction.ts'
 
 /** What the checker of invariants may see of a simulated group. */
 export interface CheckerInit {
@@ -156,14 +157,18 @@ export class Checker {
     const parent = this.#decided.get(header.number - 1)
     const fault = this.#content?.violation(block, parent?.block.header, rotations)
     if (fault !== undefined) this.fail(node, `validity: block ${header.number} ${fault}`)
-    for (const { hashText } of transactions.slice(rotations)) {
-      if (!this.#submitted.has(hashText)) this.fail(node, 'validity: a transaction nobody sent')
-    }
+    if (!transactions.slice(rotations).every((one) => this.#wasSent(one)))
+      this.fail(node, 'validity: a transaction nobody sent')
     if (parent === undefined) return
     if (toHex(header.parentHash) !== parent.hash) this.fail(node, 'validity: another parent')
     const again = executeModel(parent.block.header, block, suite)
     const isSame = toHex(hashHeader(again.block.header, suite)) === toHex(hash)
     if (!isSame) this.fail(node, `validity: block ${header.number} is not what execution gives`)
+  }
+
+  /** A premature transaction of an adversary may be committed later. The rules of content check its block limit. */
+  #wasSent({ hashText, gas }: Block['transactions'][number]): boolean {
+    return this.#submitted.has(hashText) || (gas === PREMATURE_GAS && this.#content !== undefined)
   }
 
   /** The committee changes exactly when a rotation is due, by a transaction of a working sealer. */

@@ -7,7 +7,12 @@ import type { PbftHost, Proposal } from '@bcos-ts/consensus'
 import type { Transaction, TransactionFields } from '@bcos-ts/protocol'
 import { SEALED_BYTES_MAX } from '@bcos-ts/protocol/internal'
 import type { KeyPair } from '@bcos-ts/protocol/ports'
-import { DIFFERING_GAS, ENDLESS_GAS, modelTransaction } from '../model/transaction.ts'
+import {
+  DIFFERING_GAS,
+  ENDLESS_GAS,
+  modelTransaction,
+  PREMATURE_GAS,
+} from '../model/transaction.ts'
 import type { AdversaryKind } from './adversary.ts'
 import type { Toolbox } from './toolbox.ts'
 
@@ -90,7 +95,7 @@ export const smugglingLeader: AdversaryKind = {
           { groupId: 99n },
           { chainId: 9n },
           { blockLimit: height },
-          { blockLimit: height + 1001n },
+          { blockLimit: height + 1001n, gas: PREMATURE_GAS },
         ] as const
         return forged(tools, tools.prng.pick<Partial<TransactionFields>>(changes))
       }),

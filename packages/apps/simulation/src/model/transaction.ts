@@ -10,6 +10,8 @@ const clients = new WeakMap<CryptoSuite, KeyPair>()
 export const ENDLESS_GAS = 0xdeadn
 /** This gas marks a transaction for which each machine computes another result. */
 export const DIFFERING_GAS = 0xd1ffn
+/** Marks an adversary's transaction whose block limit is too far ahead. It becomes valid as the chain grows. */
+export const PREMATURE_GAS = 1001n
 
 export interface ModelTransactionOptions {
   readonly height?: number
