@@ -6,7 +6,7 @@ import type { Clock } from '@bcos-ts/common'
 import { decodeBody, decodeEnvelope } from '../pbft/codec.ts'
 import { PacketId } from '../pbft/messages.ts'
 import type { PbftEvent, PbftState } from '../pbft/state.ts'
-import { SUSTAINED_MS } from '../sealer/pace.ts'
+import { SUSTAINED_MS, TRANSACTION_MS } from '../sealer/pace.ts'
 import { EMPTY_BLOCK_INTERVAL_MS } from '../sealer/policy.ts'
 import type { PbftHost, PbftOptions } from './host.ts'
 import type { Reading } from './incoming.ts'
@@ -23,12 +23,13 @@ export function poolEvent(state: PbftState, view: PoolView): PbftEvent | undefin
   const { pool, txCountLimit, options, clock } = view
   // No leader is late for a transaction that is set aside.
   const pending = pool.suspects?.holdsAll(pool.size()) === true ? 0 : pool.size()
-  const mostMs = options.isPaceAutomatic === true ? SUSTAINED_MS : EMPTY_BLOCK_INTERVAL_MS
+  const isPaced = options.isPaceAutomatic === true
+  const mostMs = isPaced ? SUSTAINED_MS : EMPTY_BLOCK_INTERVAL_MS
   const partlyFilledMs = Math.min(options.minBlockGenerationMs, mostMs)
   const collectMs = pending === 0 ? undefined : pending < txCountLimit ? partlyFilledMs : 0
-  return collectMs === state.collectMs
-    ? undefined
-    : { type: 'pool', collectMs, nowMs: clock.nowMs() }
+  if (collectMs === state.collectMs) return undefined
+  const collectEachMs = isPaced ? TRANSACTION_MS : mostMs
+  return { type: 'pool', collectMs, collectEachMs, nowMs: clock.nowMs() }
 }
 
 interface Delivery {

@@ -112,6 +112,8 @@ export interface PbftState {
   readonly reunions: number
   /** How long a leader may collect the transactions that wait in this node's pool; `undefined` while none waits. */
   readonly collectMs: number | undefined
+  /** How much of that time each transaction of the leader's block explains. */
+  readonly collectEachMs: number
   readonly turn: Turn
   readonly parent: Parent | undefined
   /** The last turn of each leader at this height in which transactions waited. */
@@ -239,6 +241,7 @@ export interface LateEvent extends Timed {
 interface PoolEvent extends Timed {
   readonly type: 'pool'
   readonly collectMs: number | undefined
+  readonly collectEachMs: number
 }
 
 /** A `persist` effect has ended. */

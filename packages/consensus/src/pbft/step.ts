@@ -79,6 +79,7 @@ export function startPbft(init: PbftInit): Transition {
     viewTimeouts: 0,
     ...FIRST_TIMEOUTS,
     collectMs: undefined,
+    collectEachMs: 0,
     turn: newTurn(init.nowMs),
     parent: undefined,
     endedTurns: new Map(),
@@ -110,7 +111,8 @@ export function startPbft(init: PbftInit): Transition {
 export function step(state: PbftState, event: PbftEvent): Transition {
   const draft: Draft = { state, effects: [], nowMs: event.nowMs }
   if (event.type === 'head') onHead(draft, event)
-  else if (event.type === 'pool') update(draft, { collectMs: event.collectMs })
+  else if (event.type === 'pool')
+    update(draft, { collectMs: event.collectMs, collectEachMs: event.collectEachMs })
   else if (isSealer(state.committee)) apply(draft, event)
   if (isSealer(draft.state.committee) && draft.state !== state) settle(draft)
   return { state: draft.state, effects: draft.effects }

@@ -31,9 +31,12 @@ function hasLeaderVoted(state: PbftState, kind: VoteKind): boolean {
   return vote !== undefined && vote.view >= state.view
 }
 
-/** The time for which an honest leader may collect transactions in this view. */
-const collectingMs = ({ view, collectMs = 0 }: PbftState): number =>
-  view === 0 ? collectMs : EVIDENCE_MS
+/** The time for which an honest leader may collect transactions in this view. Its proposal shows how many it had to wait for. */
+function collectingMs({ view, collectMs = 0, collectEachMs, round }: PbftState): number {
+  if (view > 0) return EVIDENCE_MS
+  if (round === undefined) return collectMs
+  return Math.min(collectMs, collectEachMs * round.proposal.transactionHashes.length)
+}
 
 function owedNow(state: PbftState, nowMs: number): Owed | undefined {
   const { round, committee, turn, collectMs } = state
@@ -84,12 +87,23 @@ function ownPartMs(state: PbftState, sinceMs: number, nowMs: number): number {
   return Math.max(afterParentMs, (parent?.votedAtMs.get(leader) ?? -Infinity) - earlierMs)
 }
 
+/** When the proposal was due. That is earlier than this node has expected if the block is too small to explain the time for collecting. */
+function proposalDueMs(state: PbftState, { sinceMs }: Owed): number {
+  const { round, turn, collectMs } = state
+  if (round === undefined || collectMs === 0) return sinceMs
+  return Math.min(
+    sinceMs,
+    Math.max(turn.busySinceMs ?? sinceMs, turn.startMs + collectingMs(state)),
+  )
+}
+
 /** The turn with its present wait counted up to now. */
 export function turnUntil(state: PbftState, nowMs: number): Turn {
   const { turn } = state
   if (turn.owed === undefined) return turn
-  const { what, sinceMs } = turn.owed
-  const ownMs = what === 'proposal' ? ownPartMs(state, sinceMs, nowMs) : nowMs - sinceMs
+  const isProposal = turn.owed.what === 'proposal'
+  const sinceMs = isProposal ? proposalDueMs(state, turn.owed) : turn.owed.sinceMs
+  const ownMs = isProposal ? ownPartMs(state, sinceMs, nowMs) : nowMs - sinceMs
   return {
     ...turn,
     owed: undefined,

@@ -8,7 +8,7 @@ import type { BlockBudget } from '@bcos-ts/protocol/internal/ports'
  * Each pending transaction adds this much to the leader's wait. Few pending transactions show a quiet group, in which waiting would not
  * fill the block.
  */
-const TRANSACTION_MS = 25
+export const TRANSACTION_MS = 25
 /**
  * Shortest average time between partly filled blocks. Each block costs all nodes time, and brings pending transactions closer to their
  * block limit.
