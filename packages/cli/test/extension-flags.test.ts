@@ -84,6 +84,7 @@ it('a development node adds the extensions that the chosen ones need', async () 
       'asset_creators',
       'own_mandates',
       'safe_rules',
+      'safe_rules_2',
     ]),
   )
 })

@@ -145,16 +145,24 @@ export async function openChain(init: ChainInit): Promise<Chain> {
  */
 function olderForms(genesis: GenesisParameters): readonly GenesisParameters[] {
   const { ethereum, extensions = [], terms } = genesis
-  const last = { ...genesis, extensions: extensions.filter((name) => name !== 'own_mandates') }
+  const safe = { ...genesis, extensions: extensions.filter((name) => name !== 'safe_rules_2') }
+  const last = { ...safe, extensions: safe.extensions.filter((name) => name !== 'own_mandates') }
   const recent = {
     ...last,
     extensions: last.extensions.filter((name) => name !== 'asset_creators'),
   }
   const old = { ...recent, extensions: recent.extensions.filter((name) => name !== 'consent') }
   // A genesis with terms has no still older forms, because terms are newer than the rules that those forms lack.
-  if (terms !== undefined) return [last, recent, old]
+  if (terms !== undefined) return [safe, last, recent, old]
   const older = { ...old, extensions: old.extensions.filter((name) => name !== 'ownership') }
   return ethereum
-    ? [last, recent, old, older, { ...older, ethereum: { ...ethereum, hasDirectCalls: false } }]
-    : [last, recent, old, older]
+    ? [
+        safe,
+        last,
+        recent,
+        old,
+        older,
+        { ...older, ethereum: { ...ethereum, hasDirectCalls: false } },
+      ]
+    : [safe, last, recent, old, older]
 }

@@ -22,7 +22,12 @@ import {
   withHiddenTransfers,
 } from '@bcos-ts/protocol/internal'
 import { enableEthereum } from '@bcos-ts/protocol/internal/ethereum'
-import { extensionsOf, plainExtensionsOf } from '@bcos-ts/protocol/internal/groups'
+import {
+  type BlockAt,
+  extensionsOf,
+  isInPeriod,
+  plainExtensionsOf,
+} from '@bcos-ts/protocol/internal/groups'
 import type { NativeContext, StateTables } from '@bcos-ts/protocol/internal/ports'
 import { readValue, writeGroup, writeValue } from './closed-group/stored.ts'
 import { committedCommittee } from './contracts/committee-votes.ts'
@@ -44,8 +49,7 @@ export function enableExtension(context: NativeContext, input: Uint8Array): bool
   const proposal = decodeExtensionProposal(String(readArgument('string', argumentBytes(input), 0)))
   const signatures = readArgument('bytes', argumentBytes(input), WORD)
   if (proposal === undefined || !(signatures instanceof Uint8Array)) return false
-  const number = tables.parentNumber + 1
-  if (number < proposal.firstBlock || number > proposal.lastBlock) return false
+  if (!isInPeriod(blockOf(context), proposal)) return false
   const config = (key: string): string | undefined => committedConfig(tables, key)?.value
   const terms = { suite, rules, isFreeStorage, config }
   if (obstacleToExtension(proposal.name, terms) !== undefined) return false
@@ -97,6 +101,11 @@ function enable(tables: StateTables, proposal: ExtensionProposal): boolean {
   for (const included of plainExtensionsOf(proposal))
     writeValue(tables, EXTENSION_KEYS[included], '1')
   return true
+}
+
+/** The block that is being executed. */
+export function blockOf({ tables, timestamp = 0n }: NativeContext): BlockAt {
+  return { number: tables.parentNumber + 1, timeMs: Number(timestamp) }
 }
 
 /** The hash of block 0, 64 digits. */

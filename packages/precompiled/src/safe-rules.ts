@@ -25,6 +25,10 @@ export function hasSafeRules(tables: StateTables): boolean {
   return committedConfig(tables, EXTENSION_KEYS.safe_rules) !== undefined
 }
 
+export function hasSafeRules2(tables: StateTables): boolean {
+  return committedConfig(tables, EXTENSION_KEYS.safe_rules_2) !== undefined
+}
+
 function isDirect({ origin, sender, isDelegated }: Frame): boolean {
   return sender === origin && isDelegated !== true
 }

@@ -91,6 +91,7 @@ describe('the first group', () => {
         'asset_creators',
         'own_mandates',
         'safe_rules',
+        'safe_rules_2',
       ],
       terms: { documentDays: 3653, auditor: KEY },
     })

@@ -48,7 +48,10 @@ export function addExtension(context: CommandContext): void {
     .option('--chain-id <number>', 'for ethereum: an id that no other chain has')
     .option('--member <account:node id>', 'for closed_group: once for each node', append)
     .option('--first-block <number>', 'first block that may contain it (default: the next)')
-    .option('--last-block <number>', 'last block that may contain it (default: 6000000 later)')
+    .option(
+      '--last-block <number>',
+      'last block that may contain it (default: any within seven days)',
+    )
     .option(...RPC)
     .option(...TOKEN_FILE)
     .option(...CA_FILE)

@@ -23,6 +23,7 @@ const IN_TEMPLATE: readonly ExtensionName[] = [
   'asset_creators',
   'own_mandates',
   'safe_rules',
+  'safe_rules_2',
 ]
 
 /**

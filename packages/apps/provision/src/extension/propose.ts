@@ -2,7 +2,7 @@
  * Writes the proposal of an extension, after a node has confirmed that its group can have it.
  * @module
  */
-import { bareHex, isBcosError } from '@bcos-ts/common/internal'
+import { bareHex, isBcosError, systemClock } from '@bcos-ts/common/internal'
 import {
   decodeExtensionProposal,
   encodeClosedGroup,
@@ -20,7 +20,10 @@ import {
   EXTENSIONS,
   extensionsIncludedIn,
   extensionsOf,
+  NO_LAST_BLOCK,
+  type Period,
   proposalFieldsOf,
+  VOTE_LIFETIME_MS,
 } from '@bcos-ts/protocol/internal/groups'
 import { Client, httpTransport, type HttpTransportInit } from '@bcos-ts/sdk'
 import {
@@ -34,12 +37,7 @@ import {
 import { assertOwnChainId, runningChainIds } from './chain-ids.ts'
 import { proposalJson, type SignedProposal } from './proposal-file.ts'
 
-/**
- * How many blocks a proposal stays valid by default: a week at ten blocks a second, because the chain knows only its last block, and the
- * pace can rise while people decide. Proposals must expire, because signatures cannot be withdrawn.
- */
-const BLOCKS_DEFAULT = 6_000_000
-const BLOCKS = { min: 1, max: 10 ** 15 - 1 }
+const BLOCKS = { min: 1, max: NO_LAST_BLOCK }
 
 /** The options of `bcos-ts extension propose`, as typed. */
 export interface ProposeOptions extends AccessFiles {
@@ -94,16 +92,10 @@ export async function proposalOf(
   options: ProposeOptions,
   client: Client,
 ): Promise<ExtensionProposal> {
-  const next = (await client.getBlockNumber()) + 1
-  const firstBlock = wholeNumber('--first-block', options.firstBlock ?? `${next}`, BLOCKS)
-  const from = Math.max(next, firstBlock)
-  const last = options.lastBlock ?? `${from + BLOCKS_DEFAULT}`
-  const lastBlock = wholeNumber('--last-block', last, { ...BLOCKS, min: from })
   const proposal = {
     name,
     value: await valueOf(name, options, client),
-    firstBlock,
-    lastBlock,
+    ...(await periodOf(options, client)),
     ...proposalFieldsOf(extensionsIncludedIn(name)),
   }
   if (name === 'ethereum')
@@ -112,6 +104,25 @@ export async function proposalOf(
     throw new UsageError('--member', 'name every node and every account once')
   }
   return proposal
+}
+
+/** From the next block on for seven days, unless the options name blocks. */
+export async function periodOf(
+  options: Pick<ProposeOptions, 'firstBlock' | 'lastBlock'>,
+  client: Client,
+): Promise<Period> {
+  const next = (await client.getBlockNumber()) + 1
+  const firstBlock = wholeNumber('--first-block', options.firstBlock ?? `${next}`, BLOCKS)
+  const min = Math.max(next, firstBlock)
+  if (options.lastBlock !== undefined)
+    return {
+      firstBlock,
+      lastBlock: wholeNumber('--last-block', options.lastBlock, { ...BLOCKS, min }),
+    }
+  // A chain for development may be ahead of the clock.
+  const { timestamp } = await client.getBlockHeaderByNumber(next - 1)
+  const nowMs = Math.max(systemClock.nowMs(), next === 1 ? 0 : Number(timestamp))
+  return { firstBlock, lastBlock: NO_LAST_BLOCK, untilMs: nowMs + VOTE_LIFETIME_MS }
 }
 
 async function valueOf(
@@ -155,7 +166,11 @@ export async function withClient<T>(
 /** Throws `CLI_PROBE_FAILED` unless the node of the client knows the extension, and its group can have it. */
 export async function assertPossible(
   client: Client,
-  { name, ...included }: Pick<ExtensionProposal, 'name' | 'hasDirectCalls' | 'extensions'>,
+  {
+    name,
+    untilMs,
+    ...included
+  }: Pick<ExtensionProposal, 'name' | 'untilMs' | 'hasDirectCalls' | 'extensions'>,
 ): Promise<void> {
   const known = await client.getExtensions().catch((error: unknown) => {
     if (isBcosError(error, 'SDK_RPC_ERROR') && error.details['rpcCode'] === UNKNOWN_METHOD)
@@ -163,6 +178,8 @@ export async function assertPossible(
     throw error
   })
   const needed = [name, ...extensionsOf(included)]
+  // A node from before that extension cannot read the time in a proposal, and would stop at its block.
+  if (untilMs !== undefined) needed.push('safe_rules_2')
   const unknown = needed.find((one) => known?.[one] === undefined)
   if (unknown !== undefined) {
     throw new ProbeFailedError(

@@ -34,6 +34,7 @@ export type ExtensionName =
   | 'asset_creators'
   | 'own_mandates'
   | 'safe_rules'
+  | 'safe_rules_2'
   | OptionalExtension
 
 /** The facts about a group that decide which extensions it can get. */
@@ -162,6 +163,13 @@ export const EXTENSIONS: Readonly<Table> = {
     value: '1',
     includedIn: ['closed_group'],
     allianceRevision: 11,
+  },
+  safe_rules_2: {
+    key: 'safe_rules_2',
+    value: '1',
+    needs: 'safe_rules',
+    includedIn: ['closed_group', 'safe_rules'],
+    allianceRevision: 12,
   },
 }
 

@@ -5,6 +5,7 @@
 import { utf8 } from '@bcos-ts/common'
 import type { CryptoSuite } from '@bcos-ts/common/crypto'
 import { extensionListsOf, extensionsOf } from './fields.ts'
+import { decodePeriod, encodePeriod, type Period } from './period.ts'
 import {
   type ExtensionName,
   extensionNames,
@@ -27,14 +28,11 @@ function keysOfTable(): Record<ExtensionName, string> {
 /** The function at `GROUP_MEMBERS_ADDRESS` that takes an encoded proposal and its signatures, in any order. */
 export const ENABLE_EXTENSION = 'enable(string,bytes)'
 
-/** What all nodes and the committee sign. */
-export interface ExtensionProposal {
+/** What all nodes and the committee sign. The extension applies from the block after their transaction. */
+export interface ExtensionProposal extends Period {
   readonly name: ExtensionName
   /** The value of its key: the chain id, the version 2 of hidden assets, the encoded members, or 1. */
   readonly value: string
-  /** The transaction must be in a block of this range. The extension applies from the following block on. */
-  readonly firstBlock: number
-  readonly lastBlock: number
   /** For `ethereum`: whether `direct_calls` starts with it. @default false */
   readonly hasDirectCalls?: boolean
   /** Further extensions that start with it. They must be among those that every new group with `name` has. */
@@ -42,7 +40,7 @@ export interface ExtensionProposal {
 }
 
 const WITH = ', with '
-const PROPOSAL = /^(\w+)=(\S+) in a block from (0|[1-9]\d{0,14}) to ([1-9]\d{0,14})(, with .+)?$/
+const PROPOSAL = /^(\w+)=(\S+) ([^,]+)(, with .+)?$/
 
 /** The fields of a proposal for the extensions that start together with its own. */
 export function proposalFieldsOf(
@@ -54,21 +52,21 @@ export function proposalFieldsOf(
 
 /** As one line that people can read, such as `ethereum=7001 in a block from 0 to 5000`. */
 export function encodeExtensionProposal(proposal: ExtensionProposal): string {
-  const { name, value, firstBlock, lastBlock } = proposal
+  const { name, value } = proposal
   const included = Array.from(extensionsOf(proposal), (one) => WITH + one).join('')
-  return `${name}=${value} in a block from ${firstBlock} to ${lastBlock}${included}`
+  return `${name}=${value} ${encodePeriod(proposal)}${included}`
 }
 
 /** `undefined` for another text. */
 export function decodeExtensionProposal(text: string): ExtensionProposal | undefined {
-  const [, name = '', value = '', first, last, rest = ''] = PROPOSAL.exec(text) ?? []
-  if (!isExtensionName(name) || !isValueOf(name, value)) return undefined
+  const [, name = '', value = '', when = '', rest = ''] = PROPOSAL.exec(text) ?? []
+  const period = decodePeriod(when)
+  if (period === undefined || !isExtensionName(name) || !isValueOf(name, value)) return undefined
   const named = rest.split(WITH)
   const proposal = {
     name,
     value,
-    firstBlock: Number(first),
-    lastBlock: Number(last),
+    ...period,
     ...proposalFieldsOf(extensionsIncludedIn(name).filter((one) => named.includes(one))),
   }
   // A proposal has one text. This refuses names that are unknown, repeated or in another order.

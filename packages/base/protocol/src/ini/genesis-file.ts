@@ -73,6 +73,7 @@ function plainExtensionsIn(ini: IniFile): ReadonlySet<ExtensionName> {
   const implied: Partial<Record<ExtensionName, boolean | undefined>> = {
     ownership: hasOwnership,
     safe_rules: ini.entry('group.owner') !== undefined,
+    safe_rules_2: ini.boolean('group.safe_rules_2', false),
   }
   return new Set(
     extensionNames().filter((name) => isPlainExtension(name) && isOn(name, implied[name])),

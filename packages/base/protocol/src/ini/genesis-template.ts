@@ -23,14 +23,15 @@ export interface GenesisChoices extends NewGroup {
   readonly consensus: ConsensusType
   /** Name of a custom consensus engine. */
   readonly engine?: string | undefined
-  /** The account that administers the group. It switches `safe_rules` on. */
+  /** The account that administers the group. It switches `safe_rules` and `safe_rules_2` on. */
   readonly owner?: Address | undefined
 }
 
 /** Creates `group.N.genesis`, which is equal on all members and never changes (protocol/files §2). */
 export function genesisText(choices: GenesisChoices): string {
   const { groupId, sealers, consensus, engine, timestamp, isFreeStorage, owner } = choices
-  const ownerLines = owner === undefined ? '' : `${ABOUT_OWNER}    owner=${owner}\n`
+  const ownerLines =
+    owner === undefined ? '' : `${ABOUT_OWNER}    owner=${owner}\n    safe_rules_2=true\n`
   return `[consensus]
     ; pbft, rpbft or raft
     consensus_type=${consensus}${engine === undefined || engine === consensus ? '' : `\n    engine=${engine}`}

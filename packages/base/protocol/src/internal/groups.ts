@@ -14,6 +14,14 @@ export {
 export { genesisKeysOf, plainExtensionsOf } from '../extensions/genesis.ts'
 export { hasOnlyBcosTs } from '../extensions/only-bcos-ts.ts'
 export {
+  type BlockAt,
+  isAfterPeriod,
+  isInPeriod,
+  NO_LAST_BLOCK,
+  type Period,
+  VOTE_LIFETIME_MS,
+} from '../extensions/period.ts'
+export {
   DOCUMENT_DAYS_MAX,
   giverOf,
   type GroupTerms,

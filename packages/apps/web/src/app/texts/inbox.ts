@@ -45,6 +45,7 @@ export const EXTENSION_WORDS: Readonly<Record<ExtensionName, Pair>> = {
   own_mandates: ['own choice of trustees', '自主选择受托人'],
   ownership: ['accounts that belong to members', '账户归属于成员'],
   safe_rules: ['protection against strangers', '防止外部账户越权'],
+  safe_rules_2: ['votes that last a week, and shared tables', '有效期一周的投票和共用的表'],
   table_owners: ['tables with owners', '表归创建者所有'],
   work_receipts: ['receipts for transactions with too much work', '工作量超限的交易也有回执'],
 }
