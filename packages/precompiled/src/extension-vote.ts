@@ -35,20 +35,33 @@ import { committedNodes, NodeType } from './contracts/consensus.ts'
 import { committedConfig } from './contracts/system-config.ts'
 import { readArgument } from './framework/decode-arguments.ts'
 import { argumentBytes, SELECTOR_BYTES } from './framework/dispatch.ts'
+import { endOwner } from './governors.ts'
 
 const WORD = 32
 
-/**
- * Switches on the extension that the call data propose. Returns `false`, and leaves no trace, unless they have all signatures that the
- * proposal needs.
- */
-export function enableExtension(context: NativeContext, input: Uint8Array): boolean {
-  const { tables, suite, isFreeStorage, rules = DEFAULT_RULES } = context
+/** The arguments of `enable`. */
+export interface SignedText {
+  readonly text: string
+  readonly signatures: Uint8Array
+}
+
+/** `undefined` for other call data. */
+export function signedTextIn({ suite }: NativeContext, input: Uint8Array): SignedText | undefined {
   const selector = selectorOf(ENABLE_EXTENSION, suite)
-  if (!equalBytes(input.subarray(0, SELECTOR_BYTES), selector)) return false
-  const proposal = decodeExtensionProposal(String(readArgument('string', argumentBytes(input), 0)))
+  if (!equalBytes(input.subarray(0, SELECTOR_BYTES), selector)) return undefined
+  const text = String(readArgument('string', argumentBytes(input), 0))
   const signatures = readArgument('bytes', argumentBytes(input), WORD)
-  if (proposal === undefined || !(signatures instanceof Uint8Array)) return false
+  return signatures instanceof Uint8Array ? { text, signatures } : undefined
+}
+
+/**
+ * Switches on the extension that the text proposes. Returns `false`, and leaves no trace, unless it has all signatures that the proposal
+ * needs.
+ */
+export function enableExtension(context: NativeContext, { text, signatures }: SignedText): boolean {
+  const { tables, suite, isFreeStorage, rules = DEFAULT_RULES } = context
+  const proposal = decodeExtensionProposal(text)
+  if (proposal === undefined) return false
   if (!isInPeriod(blockOf(context), proposal)) return false
   const config = (key: string): string | undefined => committedConfig(tables, key)?.value
   const terms = { suite, rules, isFreeStorage, config }
@@ -100,6 +113,7 @@ function enable(tables: StateTables, proposal: ExtensionProposal): boolean {
   }
   for (const included of plainExtensionsOf(proposal))
     writeValue(tables, EXTENSION_KEYS[included], '1')
+  if (name === 'safe_rules_2') endOwner(tables)
   return true
 }
 

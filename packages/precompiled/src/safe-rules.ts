@@ -1,23 +1,24 @@
 /**
- * Who may call the native functions of a group with the extension `safe_rules` (protocol/safe-rules). A refusal fails the
+ * Who may call the native functions of a group with the extensions `safe_rules` and `safe_rules_2` (protocol/safe-rules). A refusal fails the
  * call, and names the accounts that may make it.
  * @module
  */
-import { textToBytes, toHex } from '@bcos-ts/common'
 import {
   type Address,
   CLOSED_GROUP_KEY,
   EXTENSION_KEYS,
   SystemTableName,
 } from '@bcos-ts/protocol/internal'
-import type { StateTables } from '@bcos-ts/protocol/ports'
-import { readValue, writeValue } from './closed-group/stored.ts'
+import { OWNER_KEY, WAY_ON } from '@bcos-ts/protocol/internal/groups'
+import type { StateTables, Writer } from '@bcos-ts/protocol/internal/ports'
+import { readValue } from './closed-group/stored.ts'
 import { accessTable, committeeOf, isGranted, ownersOf, prefixed } from './contracts/access-rows.ts'
-import { isManager, viewAccount } from './contracts/account-rows.ts'
+import { deployerOf, isManager, viewAccount } from './contracts/account-rows.ts'
 import { isAccountOfSealer } from './contracts/consensus.ts'
 import { committedConfig } from './contracts/system-config.ts'
 import type { Administration, NativeFrame } from './framework/declaration.ts'
 import { refuse } from './framework/refusal.ts'
+import { governorsOf, membersOf, replacedIn } from './governors.ts'
 
 type Frame = NativeFrame<unknown>
 
@@ -25,8 +26,51 @@ export function hasSafeRules(tables: StateTables): boolean {
   return committedConfig(tables, EXTENSION_KEYS.safe_rules) !== undefined
 }
 
+/** Caches the answer for each block, because each row that a contract reads asks for it. */
+const answers = new WeakMap<StateTables, boolean>()
+
 export function hasSafeRules2(tables: StateTables): boolean {
-  return committedConfig(tables, EXTENSION_KEYS.safe_rules_2) !== undefined
+  return answers.getOrInsertComputed(tables, readSafeRules2)
+}
+
+const readSafeRules2 = (tables: StateTables): boolean =>
+  committedConfig(tables, EXTENSION_KEYS.safe_rules_2) !== undefined
+
+export function isClosed(tables: StateTables): boolean {
+  return committedConfig(tables, CLOSED_GROUP_KEY) !== undefined
+}
+
+/** Fails the call for an account that has governed the group and was replaced. */
+export function assertNotReplaced(tables: StateTables, account: Address): void {
+  if (hasSafeRules2(tables) && replacedIn(tables).includes(account))
+    refuse(`The account 0x${account} was replaced, and has no rights. ${WAY_ON}use another one.`)
+}
+
+/** The end of a refusal: who can grant the missing right, and with which command. */
+export function wayToGrant(tables: StateTables, list: string, address: Address): string {
+  const granter = isClosed(tables)
+    ? 'the sealers vote with'
+    : membersOf(tables).length > 0
+      ? 'a member of the committee starts a console with -pem KEY, and types'
+      : 'the owner of the group starts a console with -pem owner.pem, and types'
+  return `${WAY_ON}${granter}: grantUserTableManager ${list} 0x${address}`
+}
+
+/** For whom a call writes a table whose access list never excludes the owner of a group with `safe_rules_2`. */
+export function signerUnlessOwner({ tables, origin }: Frame): Writer {
+  const isOwner = hasSafeRules2(tables) && !isClosed(tables) && ownersOf(tables).includes(origin)
+  return isOwner ? undefined : origin
+}
+
+/**
+ * Whether a call comes from the party that `holder` belongs to: that account, or in an open group the deployer of that contract. No code of
+ * others may run in it, or they could act in the name of that party. In a closed group, a contract guards its data against its deployer too.
+ */
+export function isFromPartyOf(call: Frame, holder: Address): boolean {
+  const { tables } = call
+  const actor = call.path?.().soleActor
+  if (actor === undefined || holder === '' || replacedIn(tables).includes(actor)) return false
+  return actor === holder || (!isClosed(tables) && actor === deployerOf(tables, holder))
 }
 
 function isDirect({ origin, sender, isDelegated }: Frame): boolean {
@@ -47,6 +91,7 @@ export function asAdministrator<TSelf>(
   subject: unknown,
 ): NativeFrame<TSelf> {
   if (rule.checksCaller === true) return call
+  assertNotReplaced(call.tables, call.origin)
   // With `ethereum`, no check is needed here: the executor has already refused every call from a contract, unless it manages a contract
   // that this transaction has created.
   const managesOwn =
@@ -59,18 +104,19 @@ export function asAdministrator<TSelf>(
 }
 
 function isGoverningOwner({ tables, origin }: Frame): boolean {
-  if (!ownersOf(tables).includes(origin)) return false
+  const owners = hasSafeRules2(tables) ? [readValue(tables, OWNER_KEY)] : ownersOf(tables)
+  if (!owners.includes(origin)) return false
   return accessTable(tables).select(SystemTableName.tableAccess).length === 0
 }
 
 function assertHasRight(call: Frame, { grantedWith: table }: Administration): void {
   const { tables, origin } = call
-  const committee = committeeOf(tables)
+  const committee = hasSafeRules2(tables) ? governorsOf(tables) : committeeOf(tables)
   if (committee.includes(origin)) return
   if (table !== undefined && isGranted(tables, { table, address: prefixed(origin) })) return
   if (committee.length > 0)
     refuse(
-      `Permission denied. Only ${committee.map(prefixed).join(' or ')} may administer this group.`,
+      `Permission denied. Only ${committee.map(prefixed).join(' or ')} may administer this group.${wayToSign(tables)}`,
     )
   if (isAccountOfSealer(call, origin)) return
   refuse(
@@ -78,7 +124,13 @@ function assertHasRight(call: Frame, { grantedWith: table }: Administration): vo
   )
 }
 
-function isOfManager(call: NativeFrame, contract: Address): boolean {
+function wayToSign(tables: StateTables): string {
+  if (!hasSafeRules2(tables)) return ''
+  const file = membersOf(tables).length > 0 ? 'KEY' : 'owner.pem'
+  return ` ${WAY_ON}sign with that key: start the console with -pem ${file}`
+}
+
+export function isOfManager(call: NativeFrame, contract: Address): boolean {
   const account = viewAccount(call, contract)
   return isDirect(call) && account.exists && isManager(account.table, call.origin)
 }
@@ -88,25 +140,4 @@ export function assertSpeaksFor(call: NativeFrame, contract: Address): void {
   if (!hasSafeRules(call.tables) || isCalledBy(call, contract) || isOfManager(call, contract))
     return
   refuse(`Permission denied. Only the contract 0x${contract} and its managers may do that.`)
-}
-
-/**
- * Gives a name of CNS to the direct caller that registers it first, and fails the call of any other. Callers of a name
- * take its latest version, so a stranger could otherwise send them to its own contract. `first` is the contract of the
- * first version, whose managers can claim a name from before the extension.
- */
-export function claimName(call: NativeFrame, name: string, first: Address | undefined): void {
-  const { tables, sender, suite } = call
-  // Names have no owners in a closed group. The members of an alliance find their shared contracts under common names, and none of them may
-  // be able to take such a name for itself.
-  if (!hasSafeRules(tables) || committedConfig(tables, CLOSED_GROUP_KEY) !== undefined) return
-  if (call.isDelegated === true) refuse('A name takes no delegated call.')
-  const key = `name_owner_${toHex(suite.hash(textToBytes(name)))}`
-  const owner = readValue(tables, key)
-  if (owner === '' && (first === undefined || isOfManager(call, first)))
-    return writeValue(tables, key, sender)
-  if (owner === sender) return
-  if (isGranted(tables, { table: SystemTableName.cns, address: prefixed(sender) })) return
-  const holder = owner === '' ? `the managers of 0x${first}` : `0x${owner}`
-  refuse(`Permission denied. The name ${name} belongs to ${holder}. Choose another name.`)
 }

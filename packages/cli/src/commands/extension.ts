@@ -5,9 +5,14 @@ import { groupToVoteIn, proposeToMembers, withOrganisation } from '@bcos-ts/prov
 import {
   type AdoptOptions,
   adoptProtections,
+  applyGovernors,
   applyProposal,
+  namesGovernors,
   proposeExtension,
   type ProposeOptions,
+  type ReplaceOptions,
+  replaceOwner,
+  signGovernors,
   signProposal,
   type VoteOptions,
 } from '@bcos-ts/provision/internal/extension'
@@ -30,6 +35,7 @@ const FOLDER = [
   '-d, --folder <folder>',
   'in an alliance: folder of the organisation, in place of --rpc',
 ] as const
+const YES = ['-y, --yes', 'agree that a group gets another owner or committee'] as const
 const PASSWORD = ['--password-file <file>', 'password of the account'] as const
 
 export function addExtension(context: CommandContext): void {
@@ -73,8 +79,9 @@ export function addExtension(context: CommandContext): void {
     .option(...RPC)
     .option(...TOKEN_FILE)
     .option(...CA_FILE)
-    .action((file: string, options: VoteOptions) =>
-      signProposal(
+    .option(...YES)
+    .action(async (file: string, options: VoteOptions) =>
+      ((await namesGovernors(file)) ? signGovernors : signProposal)(
         file,
         { ...options, ...(options.node !== undefined && { node: nodeFolderOf(options.node) }) },
         terminal,
@@ -96,11 +103,11 @@ export function addExtension(context: CommandContext): void {
         .option(...ENCODING)
     command.description(`${isSent ? 'send' : 'show'} the signatures in these copies of a proposal`)
     command.action(
-      action(async (files: readonly string[], options: VoteOptions) =>
-        (await applyProposal(files, { ...withOrganisation(options), isSent }, terminal))
-          ? EXIT_OK
-          : EXIT_FAILURE,
-      ),
+      action(async (files: readonly string[], options: VoteOptions) => {
+        const apply = (await namesGovernors(files[0]!)) ? applyGovernors : applyProposal
+        const isComplete = await apply(files, { ...withOrganisation(options), isSent }, terminal)
+        return isComplete ? EXIT_OK : EXIT_FAILURE
+      }),
     )
   }
 }
@@ -139,9 +146,26 @@ function addAdopt({ program: extension, terminal, action }: CommandContext): voi
     .option('--account <file>', 'key of a member of the committee (repeatable)', append)
     .option(...PASSWORD)
     .option(...ENCODING)
+    .option(...YES)
     .action(
       action(async (folder: string, options: AdoptOptions) =>
         (await adoptProtections(folder, options, terminal)) ? EXIT_OK : EXIT_FAILURE,
+      ),
+    )
+  extension
+    .command('replace-owner <folder>')
+    .description(
+      'replace a lost or stolen key of the owner, or the committee, with the keys of all sealers',
+    )
+    .option(
+      '--owner <account>',
+      'the new owner; repeat it for a committee (default: a new owner.pem)',
+      append,
+    )
+    .option(...YES)
+    .action(
+      action(async (folder: string, options: ReplaceOptions) =>
+        (await replaceOwner(folder, options, terminal)) ? EXIT_OK : EXIT_FAILURE,
       ),
     )
 }

@@ -5,8 +5,18 @@ import { concatBytes, fromHex, toHex } from '@bcos-ts/common'
 import type { KeyPair } from '@bcos-ts/crypto'
 import { deployer, memoryChain, suites } from '@bcos-ts/fixtures/node/memory-chain'
 import { fileOf } from '@bcos-ts/fixtures/packages'
-import { type Receipt, versionRules } from '@bcos-ts/protocol'
+import {
+  ENABLE_EXTENSION,
+  GROUP_MEMBERS_ADDRESS,
+  type Receipt,
+  versionRules,
+} from '@bcos-ts/protocol/internal'
 import { decodeErrorText, encodeAbi, selectorOf } from '@bcos-ts/protocol/internal/abi'
+import {
+  encodeGovernorsProposal,
+  governorsDigest,
+  ownerAsGovernors,
+} from '@bcos-ts/protocol/internal/groups'
 import { parseGenesisFile } from '@bcos-ts/protocol/internal/ini'
 import { describe, expect, it } from 'vitest'
 
@@ -24,6 +34,8 @@ const NATIVE: Record<string, { address?: string; abi: AbiFunction[] }> = JSON.pa
 const DEPOSITS = '6001 34 01 6000 55 00'
 /** Calls the address in the first word of its input with the rest. */
 const FORWARDER = '36 6000 6000 37 6000 6000 6020 36 03 6020 6000 6000 35 5a f1 00'
+/** Creates a contract from its input, and returns its address. */
+const FACTORY = '36 6000 6000 37 36 6000 6000 f0 6000 52 6020 6000 f3'
 const NAME = 'stock'
 const COMMON_NAME = 'insert(string,string,string,string) _sys_cns_'
 /** Every block writes these tables. */
@@ -44,8 +56,8 @@ const KINDS: Record<string, Partial<ChainOptions>> = {
   closed: { closedGroupMembers: [MEMBER], extensions: ['documents', 'hidden_settlement'] },
 }
 
-/** The first group of a new chain, in which the owner has a contract, a table, a name and a parallel function. */
-async function chainOf(options: Partial<ChainOptions>) {
+/** The first group of a new chain, in which the owner has a contract, a table, a name and a parallel function. Another key may govern it. */
+async function chainOf(options: Partial<ChainOptions>, governor = 1) {
   const suite = suites[options.isGuomi === true ? 'guomi' : 'standard']
   const [owner, stranger] = [keysOf(1, options), keysOf(2, options)]
   const addressOf = ({ publicKey }: KeyPair): string => toHex(suite.address(publicKey))
@@ -54,12 +66,16 @@ async function chainOf(options: Partial<ChainOptions>) {
     command: ['bcos-ts'],
     nowMs: 1_700_000_000_000,
     isRsaChannel: false,
-    ...(options.closedGroupMembers === undefined && { owner: addressOf(owner) }),
+    ...(options.closedGroupMembers === undefined && {
+      owner: addressOf(keysOf(governor, options)),
+    }),
     ...options,
   })
   const text = String(files.find(({ path }) => path.endsWith('group.1.genesis'))?.content)
   const rules = versionRules(options.supportedVersion ?? '2.9.0')
-  const { genesis } = parseGenesisFile(text, 'genesis', rules)
+  const sealer = keysOf(9, options)
+  const sealers = [toHex(sealer.publicKey)]
+  const genesis = { ...parseGenesisFile(text, 'genesis', rules).genesis, sealers }
   const chain = await memoryChain({ ...genesis, suite })
   const dataOf = (signature: string, values: readonly Value[]): Uint8Array => {
     const types = signature.slice(signature.indexOf('(') + 1, -1).split(',')
@@ -86,10 +102,24 @@ async function chainOf(options: Partial<ChainOptions>) {
     await call(owner, 'ParallelConfig', parallel, `0x${contract}`, NAME, 1n),
   ]
   expect(receipts.map(({ status }) => status)).toEqual([0, 0, 0, 0])
-  return { chain, genesis, owner, stranger, addressOf, contract, dataOf, mine, call }
+  const replace = async (next: string): Promise<void> => {
+    const proposal = { governors: ownerAsGovernors(next), firstBlock: 1, lastBlock: 999 }
+    const digest = governorsDigest(toHex(chain.store.hashOf(0)!), proposal, suite)
+    const values = [encodeGovernorsProposal(proposal), suite.sign(digest, sealer)]
+    await mine(stranger, GROUP_MEMBERS_ADDRESS, dataOf(ENABLE_EXTENSION, values))
+    expect(chain.store.systemConfig('owner')?.value).toBe(next)
+  }
+  return { chain, genesis, owner, stranger, addressOf, contract, dataOf, mine, call, replace }
 }
 
 type Setting = Awaited<ReturnType<typeof chainOf>>
+
+/** The stranger, after the member of a closed group has let it write. */
+async function registered({ owner, stranger, addressOf, dataOf, mine }: Setting): Promise<KeyPair> {
+  const data = dataOf('setAccounts(string,string)', [addressOf(stranger), 'write'])
+  expect((await mine(owner, GROUP_MEMBERS_ADDRESS, data)).status).toBe(0)
+  return stranger
+}
 
 /** Each writing function, with arguments that name what others own. */
 function attemptsIn({ genesis, owner, stranger, addressOf, contract, dataOf }: Setting) {
@@ -97,6 +127,7 @@ function attemptsIn({ genesis, owner, stranger, addressOf, contract, dataOf }: S
   const [theirs = '', own = ''] = accounts
   const lists: Record<string, Value[][]> = {
     'setValueByKey(string,string)': [['tx_count_limit', '7']],
+    'createTable(string,string,string)': [[NAME, 'id', 'count']],
     'insert(string,string)': [NAME, '_sys_config_', '_sys_tables_'].map((table) => [table, own]),
     'remove(string,string)': [['_sys_config_', accounts[2]!]],
     'insert(string,string,string,string)': [
@@ -166,7 +197,10 @@ async function changesOf(
 }
 
 /** Anybody creates a hidden asset, and then owns it. */
-const isOfOthers = (change: string): boolean => !change.startsWith('create')
+const isOfOthers = (change: string): boolean => !/^create(?!Table)/.test(change)
+const forwarded = (to: string, data: Uint8Array): Uint8Array =>
+  concatBytes(fromHex(to.padStart(64, '0')), data)
+
 const textOf = ({ output }: Receipt): string | undefined => decodeErrorText(output, suites.standard)
 
 describe.each(Object.entries(KINDS))('on a new chain (%s)', (_, options) => {
@@ -176,16 +210,34 @@ describe.each(Object.entries(KINDS))('on a new chain (%s)', (_, options) => {
     expect(changes.filter(isOfOthers)).toEqual([])
   })
 
-  it('the contract of a stranger does not use the rights of the owner who calls it', async () => {
+  it('a contract that others have created does not use the rights of the owner who calls it', async () => {
     const setting = await chainOf(options)
     const { owner, mine } = setting
+    const isClosed = options.closedGroupMembers !== undefined
+    const stranger = isClosed ? await registered(setting) : setting.stranger
+    const factory = (await mine(owner, undefined, deployer(FACTORY))).contractAddress
+    const forwarders = [
+      (await mine(stranger, undefined, deployer(FORWARDER))).contractAddress,
+      toHex((await mine(stranger, factory, deployer(FORWARDER))).output.subarray(12)),
+    ]
+    for (const forwarder of forwarders) {
+      const changes = await changesOf(setting, (to, data) =>
+        mine(owner, forwarder, forwarded(to, data)),
+      )
+      // In a closed group, the names of the CNS are common.
+      const isCommon = isClosed && forwarder === forwarders[0]
+      expect(changes.filter(isOfOthers)).toEqual(isCommon ? [COMMON_NAME] : [])
+    }
+  })
+
+  it('a stranger changes nothing through a forwarder of the owner', async () => {
+    const setting = await chainOf(options)
+    const { owner, stranger, mine } = setting
     const forwarder = (await mine(owner, undefined, deployer(FORWARDER))).contractAddress
     const changes = await changesOf(setting, (to, data) =>
-      mine(owner, forwarder, concatBytes(fromHex(to.padStart(64, '0')), data)),
+      mine(stranger, forwarder, forwarded(to, data)),
     )
-    const isClosed = options.closedGroupMembers !== undefined
-    // In a closed group, the names of the CNS are common.
-    expect(changes.filter(isOfOthers)).toEqual(isClosed ? [COMMON_NAME] : [])
+    expect(changes.filter(isOfOthers)).toEqual([])
   })
 
   it('a contract sees no value that was not paid', async () => {
@@ -197,6 +249,23 @@ describe.each(Object.entries(KINDS))('on a new chain (%s)', (_, options) => {
     expect(slots()).toBe(1)
   })
 })
+
+it.each(Object.entries(KINDS).filter(([name]) => name !== 'closed'))(
+  'a replaced owner changes nothing of others (%s)',
+  async (_, options) => {
+    const setting = await chainOf(options, 3)
+    const { addressOf, call, mine, replace, owner } = setting
+    const thief = keysOf(3, options)
+    const own = `0x${addressOf(thief)}`
+    for (const list of ['_sys_config_', '_sys_consensus_'])
+      await call(thief, 'Permission', 'insert(string,string)', list, own)
+    await call(thief, 'GasChargeManage', 'grantCharger(address)', own)
+    await call(thief, 'Balances', 'grantMinter(address)', own)
+    await replace(addressOf(owner))
+    const changes = await changesOf(setting, (to, data) => mine(thief, to, data))
+    expect(changes.filter(isOfOthers)).toEqual([])
+  },
+)
 
 describe('the owner of a new chain', () => {
   const SET = ['SystemConfig', 'setValueByKey(string,string)', 'tx_count_limit', '7'] as const
@@ -211,16 +280,16 @@ describe('the owner of a new chain', () => {
     expect((await call(stranger, ...GRANT, NAME, `0x${addressOf(stranger)}`)).status).toBe(21)
   })
 
-  it('hands the chain to a committee, and gets it back when the last member has left', async () => {
+  it('hands the chain to a committee, whose last member cannot leave', async () => {
     const { owner, stranger, addressOf, call } = await chainOf({})
     const vote = (signer: KeyPair, verb: string, about: KeyPair) =>
       call(signer, 'ChainGovernance', `${verb}CommitteeMember(address)`, `0x${addressOf(about)}`)
     await vote(owner, 'grant', stranger)
-    expect(textOf(await call(owner, ...SET))).toContain(`0x${addressOf(stranger)}`)
+    expect(textOf(await call(owner, ...SET))).toContain('was replaced')
     expect((await call(stranger, ...SET)).status).toBe(0)
-    await vote(stranger, 'revoke', stranger)
-    expect(textOf(await vote(stranger, 'grant', stranger))).toContain(`0x${addressOf(owner)}`)
-    expect((await call(owner, ...SET)).status).toBe(0)
+    expect(textOf(await vote(stranger, 'revoke', stranger))).toContain('The last member cannot')
+    expect(textOf(await vote(stranger, 'grant', owner))).toContain('was replaced')
+    expect((await call(stranger, ...SET)).status).toBe(0)
   })
 
   it('names a minter, and cannot freeze itself', async () => {

@@ -7,11 +7,11 @@ import { assert, EMPTY_BYTES } from '@bcos-ts/common/internal'
 import {
   type Address,
   type LogEntry,
-  SystemTableName,
   TransactionStatus as Status,
 } from '@bcos-ts/protocol/internal'
 import { settlementNoteOf } from '@bcos-ts/protocol/internal/contracts'
 import type {
+  CallPath,
   Deadline,
   NestedResult,
   VmCode,
@@ -22,6 +22,14 @@ import type {
   VmStatus,
   VmTransactionContext,
 } from '@bcos-ts/protocol/internal/ports'
+import {
+  type Caller,
+  hasSafeRules2,
+  mayDeploy,
+  pathOf,
+  storedDeployer,
+  storeDeployer,
+} from './deployers.ts'
 import { newAddress } from './new-address.ts'
 import { runPrecompiled } from './ownership.ts'
 import { type Mark, Substate } from './substate.ts'
@@ -66,9 +74,8 @@ const KEEPS_ALL_GAS: ReadonlySet<VmStatus> = new Set(['outOfGas', 'permissionDen
 const BURNT: Outcome = { status: Status.revertInstruction, gasLeft: 0, output: EMPTY_BYTES }
 
 /** A running call frame, with the function that turns its result into an outcome. */
-interface Activation {
+interface Activation extends Caller {
   readonly frame: VmFrame
-  readonly message: VmMessage
   readonly finish: (result: VmResult) => Outcome
 }
 
@@ -80,10 +87,12 @@ export class CallFrames implements VmHost {
   readonly countWork: ((work: number) => void) | undefined
   readonly substate: Substate = new Substate()
   readonly #world: World
+  readonly #open: Activation[] = []
   #nativeWorkMs = 0
   /** Callbacks for native contracts, created once and shared by all native calls of the transaction. */
   #onNativeLog: ((entry: LogEntry) => void) | undefined
   #onNativeWork: ((ms: number) => boolean) | undefined
+  #onNativePath: (() => CallPath) | undefined
   /**
    * Whether a refused contract creation has rolled the tables back to the start of the transaction.
    * The savepoints of the running frames then lie beyond the end of the undo log, so a failure
@@ -103,8 +112,7 @@ export class CallFrames implements VmHost {
   /** Executes a message and all its calls. */
   execute(message: VmMessage): Outcome {
     let entered = this.#enter(message)
-    const open: Activation[] = 'frame' in entered ? [entered] : []
-    if (open.length > 0) entered = this.#turn(open)
+    const open = this.#open
     for (;;) {
       if ('frame' in entered) {
         open.push(entered)
@@ -229,6 +237,7 @@ export class CallFrames implements VmHost {
       noteWork: work?.countMs,
       noteCppCrash: work?.noteCppCrash,
       mayWork: (this.#onNativeWork ??= this.#mayWork.bind(this)),
+      path: (this.#onNativePath ??= this.#path.bind(this)),
     })
     const answer = outcome.type === 'done' ? outcome.output : outcome.text
     // Counts the call towards the limit on execution effort (work). This also throws the limit's
@@ -250,6 +259,10 @@ export class CallFrames implements VmHost {
   #emitNativeLog(entry: LogEntry): void {
     this.emitLog(entry)
     this.substate.note(settlementNoteOf(entry, this.#world.suite))
+  }
+
+  #path(): CallPath {
+    return pathOf(this.#open, this.context.origin, (one) => storedDeployer(this.#world.tables, one))
   }
 
   #mayWork(ms: number): boolean {
@@ -311,6 +324,7 @@ export class CallFrames implements VmHost {
     }
     accounts.touchBalance(sender, value)
     accounts.createContract(address, this.#managers(sender), value)
+    if (hasSafeRules2(tables)) storeDeployer(tables, address, this.#path().soleActor)
     if (message.data.length === 0) {
       return {
         status: Status.none,
@@ -325,7 +339,7 @@ export class CallFrames implements VmHost {
   #refusedCreation(message: VmMessage): Outcome | undefined {
     const { accounts, tables, rules } = this.#world
     const { origin } = this.context
-    if (tables.open(SystemTableName.tables)?.isAuthorized(origin) === false) {
+    if (!mayDeploy(tables, origin)) {
       return { status: Status.permissionDenied, gasLeft: 0, output: EMPTY_BYTES }
     }
     return rules.hasCommittee && accounts.isFrozen(origin)

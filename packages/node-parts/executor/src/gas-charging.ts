@@ -26,5 +26,5 @@ export function committee(tables: StateTables): Address[] {
     .filter((row) => !row.isRemoved && Number(row.fields.get('enable_num')) <= tables.parentNumber)
     .map((row) => (row.fields.get('address') ?? '').replace(/^0x/, ''))
   const owner = members.length === 0 ? committedConfig(tables, OWNER_KEY) : undefined
-  return owner === undefined ? members : [owner]
+  return owner === undefined || owner === '' ? members : [owner]
 }

@@ -3,6 +3,7 @@ import { join, relative, resolve } from 'node:path'
 import { messageOf } from '@bcos-ts/common/internal'
 import { keepPrivate, makeFolder, replaceFile } from '@bcos-ts/common/internal/files'
 import type { VersionRules } from '@bcos-ts/protocol'
+import { genesisKeysOf } from '@bcos-ts/protocol/internal/groups'
 import { parseGenesisFile, parseIni, withKeys } from '@bcos-ts/protocol/internal/ini'
 import type { NewGroup } from '@bcos-ts/protocol/internal/ports'
 import { genesisText, settingsText, withCppGuard } from '@bcos-ts/protocol/internal/templates'
@@ -11,7 +12,7 @@ import type { GroupSettings } from '../config/group-settings.ts'
 import { ConfigUnreadableError, InvalidGroupFileError } from '../errors.ts'
 import { type NodeFiles, readText } from '../node-files.ts'
 import { closestStatus, type GroupStatus } from './group-life.ts'
-import type { GroupRegistry } from './group-registry.ts'
+import { type GroupRegistry, SAFE_RULES, type SafeRules } from './group-registry.ts'
 
 const STATUS_FILE = '.group_status'
 const GENESIS_FILE = /^group\.([1-9]\d{0,4})\.genesis$/
@@ -94,19 +95,19 @@ export class FileGroupRegistry implements GroupRegistry {
   }
 
   /** Writes the files of a new group. It gets no owner, because the key of another group's owner may have been replaced since. */
-  async create(group: NewGroup, hasSafeRules = false): Promise<void> {
+  async create(
+    group: NewGroup,
+    isInUse: (name: SafeRules) => boolean = () => false,
+  ): Promise<void> {
     const { genesis, settings } = this.#paths(group.groupId)
     const text = genesisText({ ...group, consensus: 'pbft' })
     const [first] = this.ids()
-    const isSafe =
-      hasSafeRules ||
-      (first !== undefined && this.read(first).genesis.extensions?.includes('safe_rules') === true)
+    const ofFirst = first === undefined ? [] : (this.read(first).genesis.extensions ?? [])
+    const rules = SAFE_RULES.filter((name) => isInUse(name) || ofFirst.includes(name))
+    const keys = genesisKeysOf(new Set(rules))
     makeFolder(this.#configFolder)
     replaceFile(settings, settingsOfNewGroup(this.#configFolder))
-    replaceFile(
-      genesis,
-      withCppGuard(isSafe ? withKeys(text, 'extensions', { safe_rules: 'true' }) : text),
-    )
+    replaceFile(genesis, withCppGuard(rules.length > 0 ? withKeys(text, 'extensions', keys) : text))
   }
 
   read(groupId: number): GroupSettings {

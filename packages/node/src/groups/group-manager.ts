@@ -292,10 +292,9 @@ export class GroupManager implements GroupManagement, Startable {
       const { registry } = this.#init
       // Writes the status first, because a genesis file without a status would start with the node.
       await registry.setStatus(group.groupId, 'STOPPED')
-      const hasSafeRules = this.groups().some(
-        ({ chain }) => chain.systemConfig(EXTENSION_KEYS.safe_rules) !== undefined,
+      await registry.create(group, (name) =>
+        this.groups().some(({ chain }) => chain.systemConfig(EXTENSION_KEYS[name]) !== undefined),
       )
-      await registry.create(group, hasSafeRules)
       return successOf('generate', group.groupId)
     })
   }

@@ -5,7 +5,7 @@
  */
 import { type Startable, stopAll } from '@bcos-ts/common'
 import { intrinsicGas } from '@bcos-ts/executor/internal'
-import { createGroup, type Group } from '@bcos-ts/ledger/internal'
+import { createGroup, type Group, logRefusals } from '@bcos-ts/ledger/internal'
 import { recordBlocks } from '@bcos-ts/telemetry'
 import type { GroupSettings } from '../config/group-settings.ts'
 import { groupPartsOf } from '../parts/group-parts.ts'
@@ -60,7 +60,7 @@ async function wireGroup(context: GroupContext, resources: Startable[]): Promise
   const peerClock = createClock(context, { chain })
   const backups = openBackups(context, { chain, storage })
   resources.push(calls, backups, startUpkeep(context, { chain, storage, database }))
-  resources.push(contractUpkeep(context, chain))
+  resources.push(contractUpkeep(context, chain), logRefusals(chain, context.components))
 
   // Services: `createGroup` creates the pool, the synchronisation and the consensus, in this order.
   const group: Group = createGroup({

@@ -21,9 +21,10 @@ import { BALANCES_ADDRESS } from '@bcos-ts/protocol/internal/ethereum'
 import { retirementOf } from '@bcos-ts/protocol/internal/groups'
 import type { GroupGate, NativeContext, SuccessorCall } from '@bcos-ts/protocol/internal/ports'
 import { committedConfig, ConfigKey } from '../contracts/system-config.ts'
-import { enableExtension, genesisOf, hasTheSealers } from '../extension-vote.ts'
+import { enableExtension, genesisOf, hasTheSealers, signedTextIn } from '../extension-vote.ts'
 import { readArgument } from '../framework/decode-arguments.ts'
 import { argumentBytes, SELECTOR_BYTES } from '../framework/dispatch.ts'
+import { nameGovernors } from '../governors-vote.ts'
 import { committedValues, hasOwnership } from '../ownership.ts'
 import { readValue, writeGroup } from './stored.ts'
 import { successorCallIn } from './successors.ts'
@@ -103,7 +104,9 @@ export class Gate implements GroupGate {
   }
 
   close(input: Uint8Array): boolean {
-    if (enableExtension(this.#context, input)) return true
+    const signed = signedTextIn(this.#context, input)
+    if (signed !== undefined)
+      return enableExtension(this.#context, signed) || nameGovernors(this.#context, signed)
     const group = this.isClosed ? undefined : this.#signedGroup(input)
     const { tables } = this.#context
     // An earlier transaction of this block may have closed the group.

@@ -55,7 +55,7 @@ export function isCommitteeMember(tables: StateTables, address: ByteText): boole
 /** The owner of the group, as a list of at most one account. It opens no table. */
 export function ownersOf(tables: StateTables): readonly Address[] {
   const rows = tables.committedRows(SystemTableName.config, OWNER_KEY)
-  return rows.flatMap(({ fields }) => fields.get('value') ?? [])
+  return rows.flatMap(({ fields }) => fields.get('value') || [])
 }
 
 /** The members of the committee, with those that were added in this block. Without any, the owner takes its place. */

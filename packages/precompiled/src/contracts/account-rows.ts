@@ -12,6 +12,7 @@ import {
 } from '@bcos-ts/common/internal'
 import { accountTable, type Address } from '@bcos-ts/protocol/internal'
 import { delegateIn } from '@bcos-ts/protocol/internal/ethereum'
+import { DEPLOYER_KEY } from '@bcos-ts/protocol/internal/groups'
 import type { StateTables, Table } from '@bcos-ts/protocol/ports'
 import type { NativeFrame } from '../framework/declaration.ts'
 import { fieldOf, firstRow, newRow, ownTable, putRow, where } from './rows.ts'
@@ -107,6 +108,11 @@ function createAccount(tables: StateTables, address: Address, emptyHash: ByteTex
 /** The managers of a contract, in the order of their rows. They may freeze it and change its write permissions. */
 export function managersOf(table: Table): readonly Address[] {
   return table.select(AUTHORITY).map((row) => fieldOf(row, VALUE))
+}
+
+/** The account that has deployed a contract without the code of others, in a group with `safe_rules_2`. */
+export function deployerOf(tables: StateTables, contract: Address): Address | undefined {
+  return tables.open(accountTable(contract))?.select(DEPLOYER_KEY)[0]?.get(VALUE)
 }
 
 export function isManager(table: Table, address: Address): boolean {

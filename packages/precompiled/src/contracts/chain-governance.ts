@@ -5,12 +5,15 @@
 import type { ByteText } from '@bcos-ts/common'
 import { type Address, ResultCode, SystemTableName } from '@bcos-ts/protocol/internal'
 import { NativeNumber } from '@bcos-ts/protocol/internal/contracts'
+import { WAY_ON } from '@bcos-ts/protocol/internal/groups'
 import { compactJson, type JsonValue } from '@bcos-ts/protocol/json'
 import type { Entry, StateTables } from '@bcos-ts/protocol/ports'
 import { builtIn, BY_VOTE, IN_OPEN_GROUPS } from '../framework/built-in-function.ts'
 import { type NativeContract, type NativeFrame } from '../framework/declaration.ts'
 import { refuse } from '../framework/refusal.ts'
+import { endOwner, membersOf } from '../governors.ts'
 import { parseSigned } from '../numbers.ts'
+import { assertNotReplaced, hasSafeRules2 } from '../safe-rules.ts'
 import {
   accessTable,
   addGrant,
@@ -59,6 +62,7 @@ function grantMember(call: NativeFrame, user: Address): number {
   const { tables } = call
   const member = prefixed(user)
   if (operatorGrants(tables, member) > 0) return ResultCode.operatorAsMember
+  assertNotReplaced(tables, user)
   if (accessTable(tables).select(tableAccess).length === 0) return foundCommittee(call, member)
   if (isCommitteeMember(tables, member)) return ResultCode.memberExists
   return vote(call, { key: voteKey.membership(member), value: 'grant' }, () => {
@@ -75,6 +79,7 @@ function foundCommittee(call: NativeFrame, member: ByteText): number {
   const result = grant(call, tableAccess, member)
   for (const table of COMPANION_GRANTS) grant(call, table, member)
   addFirstWeight(call, member)
+  if (hasSafeRules2(call.tables)) endOwner(call.tables)
   return result
 }
 
@@ -82,6 +87,10 @@ function revokeMember(call: NativeFrame, user: Address): number {
   const { tables, origin } = call
   const member = prefixed(user)
   if (!isCommitteeMember(tables, member)) return ResultCode.memberMissing
+  if (hasSafeRules2(tables) && membersOf(tables).length === 1)
+    refuse(
+      `The last member cannot leave the committee. ${WAY_ON}add another one first: grantCommitteeMember ACCOUNT`,
+    )
   return vote(call, { key: voteKey.membership(member), value: 'revoke' }, () => {
     const count = removeGrant(tables, { table: tableAccess, address: member }, undefined)
     for (const table of COMPANION_GRANTS) removeGrant(tables, { table, address: member }, origin)

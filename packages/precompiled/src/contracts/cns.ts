@@ -10,7 +10,6 @@ import { compactJson } from '@bcos-ts/protocol/json'
 import { builtIn, BY_OWN_RULES } from '../framework/built-in-function.ts'
 import { type NativeContract, type NativeFrame } from '../framework/declaration.ts'
 import { refuse } from '../framework/refusal.ts'
-import { claimName } from '../safe-rules.ts'
 import { parseAddress } from '../text.ts'
 import {
   checkLength,
@@ -18,6 +17,7 @@ import {
   CNS_VERSION_BYTES_MAX,
   VALUE_BYTES_MAX,
 } from './limits.ts'
+import { claimName, nameWriter } from './name-owners.ts'
 import { fieldOf, firstRow, newRow, systemTable, where } from './rows.ts'
 
 interface Registration {
@@ -30,7 +30,7 @@ interface Registration {
 const FIELDS_OF_REGISTRATION = 4
 
 function register(call: NativeFrame, { name, version, address, abi }: Registration): number {
-  const { tables, rules, gas, origin } = call
+  const { tables, rules, gas } = call
   const table = systemTable(tables, SystemTableName.cns)
   const contract = rules.checksCnsAddresses ? parseAddress(address) : undefined
   const isRefused = rules.checksCnsAddresses && contract === undefined
@@ -46,11 +46,12 @@ function register(call: NativeFrame, { name, version, address, abi }: Registrati
   const [first] = sameName
   gas.charge('Select', sameName.length)
   if (version.length > CNS_VERSION_BYTES_MAX) return ResultCode.versionOverflow
-  if (sameName.some((row) => fieldOf(row, 'version') === version)) {
+  if (sameName.some((one) => fieldOf(one, 'version') === version)) {
     return ResultCode.nameAndVersionExist
   }
   if (isRefused) return ResultCode.invalidAddress
-  const count = table.insert(name, newRow(tables, { name, version, address, abi }), origin)
+  const row = newRow(tables, { name, version, address, abi })
+  const count = table.insert(name, row, nameWriter(call, name))
   if (count > 0) {
     claimName(call, name, first && parseAddress(fieldOf(first, 'address')))
     gas.charge('Insert', count)

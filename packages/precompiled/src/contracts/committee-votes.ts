@@ -5,6 +5,7 @@
  */
 import type { ByteText } from '@bcos-ts/common'
 import { type Address, ResultCode, SystemTableName } from '@bcos-ts/protocol/internal'
+import type { Governors } from '@bcos-ts/protocol/internal/groups'
 import type { Entry, StateTables, Table, TableDefinition } from '@bcos-ts/protocol/ports'
 import type { NativeFrame } from '../framework/declaration.ts'
 import { accessTable, isCommitteeMember, ownersOf, prefixed } from './access-rows.ts'
@@ -193,4 +194,20 @@ function isCarried(
   const row = thresholdRow(tables)
   const threshold = row === undefined ? DEFAULT_THRESHOLD : Number(fieldOf(row, 'value'))
   return votes / total > threshold && given.length >= Math.min(votersMin, members.length)
+}
+
+/** Replaces the weights of the former members and the threshold by those of new governors. An owner needs neither. */
+export function resetCommitteeVotes(
+  tables: StateTables,
+  former: readonly Address[],
+  { weights, threshold }: Governors,
+): void {
+  const table = votesTable(tables)
+  const fraction = threshold === undefined ? DEFAULT_THRESHOLD : threshold / 100
+  table.update(THRESHOLD_KEY, newRow(tables, { value: thresholdText(fraction) }), {
+    writer: undefined,
+  })
+  for (const member of former) removeWeight(tables, prefixed(member))
+  for (const [member, weight] of threshold === undefined ? [] : weights)
+    table.insert(weightKey(prefixed(member)), newRow(tables, { value: String(weight) }), undefined)
 }

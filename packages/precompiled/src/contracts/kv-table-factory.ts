@@ -2,7 +2,7 @@
  * KVTableFactory 0x1010 (protocol/system-contracts §11): creates and opens tables with one row per key.
  * @module
  */
-import { ResultCode, userTable } from '@bcos-ts/protocol/internal'
+import { userTable } from '@bcos-ts/protocol/internal'
 import { NativeNumber } from '@bcos-ts/protocol/internal/contracts'
 import { NOT_AUTHORIZED } from '@bcos-ts/protocol/internal/ports'
 import { builtIn } from '../framework/built-in-function.ts'
@@ -10,7 +10,7 @@ import { type NativeContract } from '../framework/declaration.ts'
 import { refuse } from '../framework/refusal.ts'
 import { kvTableObject } from './kv-table.ts'
 import { acceptDefinition, type DefinitionTexts } from './table-definition.ts'
-import { recordTableOwner } from './table-owners.ts'
+import { createOwnTable } from './table-owners.ts'
 import { checkCallerMayWrite } from './write-permission.ts'
 
 const TEXTS: DefinitionTexts = {
@@ -43,13 +43,10 @@ export const kvTableFactory: NativeContract = {
       run(call, name, keyField, valueFields) {
         checkCallerMayWrite(call)
         const definition = acceptDefinition({ name, keyField, valueFields }, TEXTS, call.rules)
-        const code = call.tables.create(definition, call.origin)
+        const code = createOwnTable(call, definition)
         if (code === NOT_AUTHORIZED) {
           refuse(`Permission denied. ${call.origin} can't create table ${definition.name}`)
         }
-        if (code !== ResultCode.done) return code
-        call.gas.charge('CreateTable')
-        recordTableOwner(call, definition.name)
         return code
       },
     }),

@@ -16,7 +16,7 @@ import type { StateTables, Table, Writer } from '@bcos-ts/protocol/internal/port
 import { compactJson } from '@bcos-ts/protocol/json'
 import { builtIn, BY_VOTE, MANAGES_CONTRACT } from '../framework/built-in-function.ts'
 import { type NativeContract, type NativeFrame } from '../framework/declaration.ts'
-import { hasSafeRules } from '../safe-rules.ts'
+import { hasSafeRules, hasSafeRules2 } from '../safe-rules.ts'
 import { lowerCase, parseAddress } from '../text.ts'
 import {
   accessTable,
@@ -29,10 +29,10 @@ import {
   removeGrant,
   writerOf,
 } from './access-rows.ts'
-import { isManager } from './account-rows.ts'
+import { deployerOf, isManager } from './account-rows.ts'
 import { GRANT_TABLE_NAME_BYTES_MAX } from './limits.ts'
 import { fieldOf } from './rows.ts'
-import { assignTable } from './table-owners.ts'
+import { assignTable, tableOwnerOf } from './table-owners.ts'
 import { isUnmanaged } from './unmanaged-contracts.ts'
 
 /** System tables, which are granted by their own name. Every other name refers to a user table. */
@@ -65,7 +65,23 @@ function grant(call: NativeFrame, name: ByteText, addressText: ByteText): number
   if (wanted.table.length > GRANT_TABLE_NAME_BYTES_MAX) return ResultCode.tableNameOverflow
   // Hexadecimal text of a wrong length is accepted and has no effect.
   if (parseAddress(address) === undefined) return ResultCode.invalidAddress
-  return addGrant(call, wanted, writerOf(call))
+  return addKeeping(call, wanted, writerOf(call), () => tableOwnerOf(tables, wanted.table))
+}
+
+/** Adds a grant. With `safe_rules_2`, the first one of a list also adds the creator, which would otherwise lose its right. */
+function addKeeping(
+  call: NativeFrame,
+  wanted: Grant,
+  writer: Writer,
+  creatorOf: () => Address | undefined,
+): number {
+  const { tables } = call
+  const isFirst = hasSafeRules2(tables) && accessTable(tables).select(wanted.table).length === 0
+  const count = addGrant(call, wanted, writer)
+  const creator = isFirst && count > 0 ? creatorOf() : undefined
+  if (creator && prefixed(creator) !== wanted.address)
+    addGrant(call, { ...wanted, address: prefixed(creator) }, undefined)
+  return count
 }
 
 function revoke(call: NativeFrame, name: ByteText, addressText: ByteText): number {
@@ -106,7 +122,10 @@ function grantWrite(call: NativeFrame, contract: Address, user: Address): number
   const account = tables.open(wanted.table)
   if (account === undefined) return ResultCode.contractMissing
   if (rules.hasCommittee && !isOfManager(call, account)) return ResultCode.noAuthorized
-  return addGrant(call, wanted, governorOf(call))
+  return addKeeping(call, wanted, governorOf(call), () => {
+    const deployer = deployerOf(tables, contract)
+    return deployer !== undefined && isManager(account, deployer) ? deployer : undefined
+  })
 }
 
 function revokeWrite(call: NativeFrame, contract: Address, user: Address): number {

@@ -11,7 +11,6 @@ import type {
   TableDefinition,
   Writer,
 } from '@bcos-ts/protocol/internal/ports'
-import type { NativeFrame } from '../framework/declaration.ts'
 import { refuseAsStorage } from '../framework/refusal.ts'
 
 /** A system table, which always exists. */
@@ -78,19 +77,4 @@ export function firstRow(rows: readonly Entry[]): Entry {
 /** Total size of all rows, for the memory gas. */
 export function capacityOf(rows: readonly Entry[]): number {
   return rows.reduce((sum, row) => sum + row.capacity(), 0)
-}
-
-/**
- * A row as it passes between a table and a contract. In 2.x both share it, so `Entry.set` can change a table without
- * permission, in a static call, and beyond a rollback. With the extension `ethereum` each has its own.
- */
-export function passedRow(
-  { tables, hasEthereum }: Pick<NativeFrame, 'tables' | 'hasEthereum'>,
-  row: Entry,
-  replacesKey = false,
-): Entry {
-  if (hasEthereum !== true) return row
-  const copy = tables.newEntry({ replacesKey })
-  for (const [name, value] of row.fields()) copy.set(name, value)
-  return copy
 }

@@ -9,7 +9,7 @@ import { builtIn } from '../framework/built-in-function.ts'
 import { type NativeContract } from '../framework/declaration.ts'
 import { refuseAsStorage } from '../framework/refusal.ts'
 import { acceptDefinition, type DefinitionTexts } from './table-definition.ts'
-import { recordTableOwner } from './table-owners.ts'
+import { createOwnTable } from './table-owners.ts'
 import { tableObject } from './table.ts'
 import { checkCallerMayWrite } from './write-permission.ts'
 
@@ -44,12 +44,8 @@ export const tableFactory: NativeContract = {
       run(call, name, keyField, valueFields) {
         checkCallerMayWrite(call)
         const definition = acceptDefinition({ name, keyField, valueFields }, TEXTS, call.rules)
-        const code = call.tables.create(definition, call.origin)
-        if (code === TABLE_EXISTS) return ResultCode.tableExists
-        if (code !== ResultCode.done) return code
-        call.gas.charge('CreateTable')
-        recordTableOwner(call, definition.name)
-        return code
+        const code = createOwnTable(call, definition)
+        return code === TABLE_EXISTS ? ResultCode.tableExists : code
       },
     }),
   ],

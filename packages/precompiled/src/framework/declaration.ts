@@ -50,6 +50,8 @@ export interface NativeFrame<TSelf = undefined> {
   /** Whether the group has the extension `ethereum`. Only then are there `balances`. */
   readonly hasEthereum?: boolean | undefined
   readonly balances?: NativeCall['balances']
+  /** See `NativeCall.path`. */
+  readonly path?: NativeCall['path']
   /** Whether the sealers of a closed group have voted for this call. It then has every permission. */
   readonly isDecided?: boolean
   readonly gas: GasMeter

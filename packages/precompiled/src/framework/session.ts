@@ -199,6 +199,7 @@ export class Session implements NativeSession {
       emitLog: call.emitLog,
       hasEthereum,
       balances: call.balances,
+      path: call.path,
       objects,
     }
     if (input.length < SELECTOR_BYTES) call.noteCppCrash?.()

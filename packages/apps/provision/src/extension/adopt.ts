@@ -2,49 +2,47 @@
  * Gives the groups of an existing chain the protections that a new chain has (guides/who-may-write).
  * @module
  */
-import { existsSync, globSync, rmSync } from 'node:fs'
+import { existsSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
-import { newOwner, OWNER_FILE } from '@bcos-ts/chain-builder/internal'
-import { bareHex, systemRandom, toHex } from '@bcos-ts/common/internal'
+import { OWNER_FILE } from '@bcos-ts/chain-builder/internal'
+import { bareHex, toHex } from '@bcos-ts/common/internal'
 import { openPrivateKey } from '@bcos-ts/crypto/internal/pkcs11'
-import { type NodeFolder, openNodeFolder } from '@bcos-ts/node/internal'
-import type { ExtensionName } from '@bcos-ts/protocol/internal'
-import { missingExtensions } from '@bcos-ts/protocol/internal/groups'
-import { accountOf, type Client, Governance } from '@bcos-ts/sdk'
+import type { Address, ExtensionName } from '@bcos-ts/protocol/internal'
 import {
-  addressOf,
-  keyOfFile,
-  localTokenOf,
-  existingPassword,
-  openAccountFile,
-  type Terminal,
-  UsageError,
-  writeNew,
-} from '@bcos-ts/shell/internal'
-import { urlOfNode } from '../url-of-node.ts'
+  type Governors,
+  missingExtensions,
+  ownerAsGovernors,
+} from '@bcos-ts/protocol/internal/groups'
+import { type Terminal, UsageError } from '@bcos-ts/shell/internal'
+import { addressOfNode, forEachGroup, type LocalGroup } from './chain-folder.ts'
+import { confirm, consequenceOf, nameGovernors } from './governors-vote.ts'
+import { describeGovernors, readGovernors, readReplaced } from './governors.ts'
 import { readExtensions } from './group-extensions.ts'
 import { openTablesOf } from './open-tables.ts'
 import { readProposal } from './proposal-file.ts'
-import { assertPossible, proposalOf, withClient, writeProposal } from './propose.ts'
+import { assertPossible, proposalOf, writeProposal } from './propose.ts'
+import { accountOfKeyFile } from './replace-owner.ts'
 import { applyProposal, signProposal, type VoteOptions } from './vote.ts'
 
 /** The options of `bcos-ts extension adopt`, as typed. */
-export interface AdoptOptions extends Pick<VoteOptions, 'passwordFile' | 'encoding'> {
+export interface AdoptOptions extends Pick<VoteOptions, 'passwordFile' | 'encoding' | 'yes'> {
   /** Key files of members of the committee. */
   readonly account?: readonly string[]
 }
 
-interface Adoption {
-  readonly chain: string
-  /** The nodes of the group that lie in the folder of the chain. */
-  readonly nodes: readonly NodeFolder[]
-  readonly client: Client
+/** Those who govern the first group that has governors, and those who were replaced there. */
+interface Model {
+  readonly governors: Governors
+  readonly replaced: readonly Address[]
+}
+
+interface Adoption extends LocalGroup {
   readonly options: AdoptOptions
   readonly terminal: Terminal
 }
 
 /**
- * Signs with the running nodes in the folder of a chain, and gives each open group without a committee an owner. Resolves
+ * Signs with the running nodes in the folder of a chain, and gives each open group without governors those of the first one. Resolves
  * with `false` if signatures of others or owners of tables are missing. A repeated call goes on. Throws `CLI_USAGE` and `CLI_PROBE_FAILED`.
  */
 export async function adoptProtections(
@@ -52,38 +50,27 @@ export async function adoptProtections(
   options: AdoptOptions,
   terminal: Terminal,
 ): Promise<boolean> {
-  const files = globSync(['config.ini', '*/config.ini', '*/*/config.ini'], {
-    cwd: chain,
-  }).toSorted()
-  if (files.length === 0) throw new UsageError(chain, 'this folder contains no node')
-  const all = await Promise.all(files.map((file) => openNodeFolder(join(chain, file))))
-  let isDone = true
-  for (const groupId of new Set(all.flatMap(({ registry }) => registry.ids()))) {
-    const nodes = all.filter(({ registry }) => registry.ids().includes(groupId))
-    const isAdopted = await withClient(addressOfNode(nodes[0]!), groupId, (client) =>
-      adoptInGroup({ chain, nodes, client, options, terminal }),
-    )
-    isDone &&= isAdopted
-  }
-  return isDone
+  let model: Model | undefined
+  return forEachGroup(chain, terminal, async (group) => {
+    const adoption = { ...group, options, terminal }
+    const names = await switchAllOn(adoption)
+    if (names?.has('closed_group') === true) return reportTables(adoption)
+    const isGoverned = names !== undefined && (await setGovernors(adoption, model))
+    const governors = await readGovernors(group.client)
+    model ??= governors && { governors, replaced: await readReplaced(group.client) }
+    return isGoverned && reportTables(adoption)
+  })
 }
 
-const addressOfNode = ({ files }: NodeFolder) => ({
-  url: urlOfNode(files),
-  getToken: localTokenOf(files.folder),
-})
-
-async function adoptInGroup(adoption: Adoption): Promise<boolean> {
+/** Resolves with the extensions of the group once it lacks none; `undefined` while signatures are missing. */
+async function switchAllOn(adoption: Adoption): Promise<ReadonlySet<ExtensionName> | undefined> {
   const { nodes, client } = adoption
   for (;;) {
     const { names } = await readExtensions(nodes[0]!.group(client.groupId), client)
     // A vote switches the extensions that it includes on too, so the list is read again.
     const [name] = missingExtensions(names)
-    if (name === undefined) {
-      if (!names.has('closed_group')) await foundCommittee(adoption)
-      return reportTables(adoption)
-    }
-    if (!(await switchOn(name, adoption))) return false
+    if (name === undefined) return names
+    if (!(await switchOn(name, adoption))) return undefined
   }
 }
 
@@ -144,32 +131,24 @@ async function switchOn(name: ExtensionName, adoption: Adoption): Promise<boolea
   return isOn
 }
 
-/** With `safe_rules`, only the node key of a sealer can found the committee, so no stranger comes first. */
-async function foundCommittee({
-  chain,
-  nodes,
-  client,
-  options,
-  terminal,
-}: Adoption): Promise<void> {
-  if ((await client.getOwner()) !== undefined) return
-  const suite = await client.suite()
-  const sealers = await client.getSealerList()
-  const keys = nodes.map(({ files }) => openPrivateKey(files.node.key))
-  const sealer = keys.find(({ publicKey }) => sealers.includes(toHex(publicKey))) ?? keys[0]!
-  const governance = new Governance({ client, account: accountOf(sealer.secretKey, suite) })
-  const committee = (await governance.listCommitteeMembers()).map(({ address }) => address)
-  if (committee.length > 0)
-    return terminal.print(`The committee of group ${client.groupId} is ${committee.join(', ')}.`)
-  const file = join(chain, OWNER_FILE)
-  if (!existsSync(file)) {
-    const [key] = newOwner({ isGuomi: suite.name === 'guomi', random: systemRandom }).files
-    await writeNew(file, key!.content, key!.mode)
+/** A group keeps its governors, unless the first group has replaced one of them. Only the first group takes the key in the folder. */
+async function setGovernors(adoption: Adoption, model: Model | undefined): Promise<boolean> {
+  const { chain, client, options, terminal } = adoption
+  const present = await readGovernors(client)
+  if (present !== undefined && model?.replaced.some((one) => present.weights.has(one)) !== true) {
+    terminal.print(
+      `Group ${client.groupId} has ${describeGovernors(present)}. If a key is lost or stolen: bcos-ts extension replace-owner ${chain}`,
+    )
+    return true
   }
-  const ask = () => existingPassword(terminal, file, options)
-  const owner = addressOf(await keyOfFile(await openAccountFile(file), ask))
-  await governance.grantCommitteeMember(owner)
-  terminal.print(
-    `The committee of group ${client.groupId} is ${owner}. Its key is ${file}: keep a backup.`,
-  )
+  if (model !== undefined) {
+    if (present !== undefined)
+      await confirm(terminal, options, await consequenceOf(client, model.governors))
+    return nameGovernors(adoption, model.governors, terminal)
+  }
+  const file = join(chain, OWNER_FILE)
+  const owner = await accountOfKeyFile(file, client, { ...options, terminal })
+  const isNamed = await nameGovernors(adoption, ownerAsGovernors(owner), terminal)
+  terminal.print(`The key of the owner is ${file}: keep a backup.`)
+  return isNamed
 }

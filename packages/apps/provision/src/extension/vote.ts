@@ -20,7 +20,7 @@ import {
 } from '@bcos-ts/protocol/internal'
 import { isAfterPeriod } from '@bcos-ts/protocol/internal/groups'
 import { GroupSignature } from '@bcos-ts/protocol/internal/hidden'
-import { accountOfSigner, type Client, generateAccount, Governance } from '@bcos-ts/sdk'
+import { accountOfSigner, type Client, generateAccount } from '@bcos-ts/sdk'
 import type { NodeAddress } from '@bcos-ts/sdk/internal'
 import {
   type AccessFiles,
@@ -41,6 +41,7 @@ import {
 } from '@bcos-ts/shell/internal'
 import { urlOfNode } from '../url-of-node.ts'
 import { assertOwnChainId, chainIdsOf, recordSigned, runningChainIds } from './chain-ids.ts'
+import { readGovernors } from './governors.ts'
 import { proposalJson, readProposal, type SignedProposal } from './proposal-file.ts'
 import { assertPossible, withClient } from './propose.ts'
 
@@ -59,6 +60,8 @@ export interface VoteOptions extends AccessFiles {
   readonly account?: string | undefined
   readonly passwordFile?: string
   readonly encoding?: string
+  /** Agrees without a question that a group gets other governors. */
+  readonly yes?: boolean
 }
 
 /** A node or a committee member that can sign a proposal, with its signature if present. */
@@ -143,7 +146,7 @@ async function assertAgentCanGoOn(node: string, { proposal }: SignedProposal, cl
   throw new ProbeFailedError('close this group of the alliance first: bcos-ts group close --help')
 }
 
-async function addressIn({ rpc, getToken, ...files }: VoteOptions): Promise<NodeAddress> {
+export async function addressIn({ rpc, getToken, ...files }: VoteOptions): Promise<NodeAddress> {
   return { url: rpc, ...(await readAccess(files)), ...(getToken && { getToken }) }
 }
 
@@ -211,7 +214,16 @@ export function enableData(
   signatures: readonly string[],
   suite: CryptoSuite,
 ): Uint8Array {
-  const values = [encodeExtensionProposal(proposal), fromHex(signatures.join(''))]
+  return callOfEnable(encodeExtensionProposal(proposal), signatures, suite)
+}
+
+/** Encodes the call of `GroupMembers` for the text of any proposal. */
+export function callOfEnable(
+  text: string,
+  signatures: readonly string[],
+  suite: CryptoSuite,
+): Uint8Array {
+  const values = [text, fromHex(signatures.join(''))]
   return concatBytes(selectorOf(ENABLE_EXTENSION, suite), encodeAbi(['string', 'bytes'], values))
 }
 
@@ -228,7 +240,7 @@ const OLD_RELAY =
   'With ethereum, accounts can run code. A relay can then create bridged tokens through a Messenger before version 3. If this group carries one, replace it first: bcos-ts doctor --relay FILE'
 
 const MISSING =
-  'Every node must sign, and members of the committee with more than its threshold: bcos-ts extension sign'
+  'Every node must sign, and members of the committee with more than its threshold: bcos-ts extension sign. For lost keys, see: bcos-ts extension replace-owner --help'
 
 export const isAccepted = ({ status, output }: { status: number; output: Uint8Array }): boolean =>
   status === 0 && output.length === 0
@@ -290,16 +302,7 @@ async function committeeOf(client: Client, suite: CryptoSuite): Promise<[string,
   const account = generateAccount(suite)
   const describe = selectorOf(GroupSignature.describe, suite)
   if ((await client.call(account.address, GROUP_MEMBERS_ADDRESS, describe)).status === 0) return []
-  const governance = new Governance({ client, account })
-  const members = (await governance.listCommitteeMembers()).map(({ address }) => bareHex(address))
-  const owner = members.length === 0 ? await client.getOwner() : undefined
-  if (owner !== undefined) return [[bareHex(owner), 1]]
-  return Promise.all(
-    members.map(async (id): Promise<[string, number]> => [
-      id,
-      (await governance.queryCommitteeMemberWeight(id)) ?? 0,
-    ]),
-  )
+  return [...((await readGovernors(client))?.weights ?? [])]
 }
 
 function printVoters(terminal: Terminal, signed: SignedProposal, voters: readonly Voter[]): void {

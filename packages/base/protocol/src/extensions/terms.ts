@@ -20,6 +20,8 @@ export const REQUIRED_AUDITORS_KEY = 'required_auditors'
 export const OWNER_KEY = 'owner'
 /** Key in `_sys_config_` of the owner of a table, whose name has its prefix (protocol/table-owners). */
 export const tableOwnerKey = (table: string): string => `table_owner_${table}`
+/** Key in the table of a contract of the account that has deployed it (protocol/safe-rules). */
+export const DEPLOYER_KEY = 'deployer'
 /** 100 years, as for a vote. */
 export const DOCUMENT_DAYS_MAX = 36_525
 /** The form of a public viewing key. */

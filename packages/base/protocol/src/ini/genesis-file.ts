@@ -70,10 +70,11 @@ function plainExtensionsIn(ini: IniFile): ReadonlySet<ExtensionName> {
   const hasOwnership =
     ini.boolean('tx.ownership', false) && EXTENSIONS.ownership.includedIn?.some((one) => isOn(one))
   // An owner implies its rules, so that a new genesis file has no section [extensions] until its user adds one.
+  const hasOwner = ini.entry('group.owner') !== undefined
   const implied: Partial<Record<ExtensionName, boolean | undefined>> = {
     ownership: hasOwnership,
-    safe_rules: ini.entry('group.owner') !== undefined,
-    safe_rules_2: ini.boolean('group.safe_rules_2', false),
+    safe_rules: hasOwner,
+    safe_rules_2: hasOwner && ini.boolean('group.safe_rules_2', false),
   }
   return new Set(
     extensionNames().filter((name) => isPlainExtension(name) && isOn(name, implied[name])),

@@ -12,6 +12,17 @@ export {
   requestFieldsOf,
 } from '../extensions/fields.ts'
 export { genesisKeysOf, plainExtensionsOf } from '../extensions/genesis.ts'
+export {
+  decodeGovernorsProposal,
+  encodeGovernors,
+  encodeGovernorsProposal,
+  type Governors,
+  governorsDigest,
+  type GovernorsProposal,
+  ownerAsGovernors,
+  REPLACED_KEY,
+  WAY_ON,
+} from '../extensions/governors.ts'
 export { hasOnlyBcosTs } from '../extensions/only-bcos-ts.ts'
 export {
   type BlockAt,
@@ -22,6 +33,7 @@ export {
   VOTE_LIFETIME_MS,
 } from '../extensions/period.ts'
 export {
+  DEPLOYER_KEY,
   DOCUMENT_DAYS_MAX,
   giverOf,
   type GroupTerms,

@@ -68,6 +68,7 @@ export type { Stall, GroupChange, NodeVersion } from '../ports/group-service.ts'
 export type {
   NativeContext,
   NativeCall,
+  CallPath,
   NativeBalances,
   NativeOutcome,
   GroupGate,

@@ -56,6 +56,16 @@ export interface NativeCall {
   readonly emitLog?: ((entry: LogEntry) => void) | undefined
   /** Only with the extension `ethereum`. The tables have the balances from before the transaction. */
   readonly balances?: NativeBalances | undefined
+  /** Tells how the call has come about. Ask only in a group with `safe_rules_2`, because it opens tables. @default nothing is known */
+  readonly path?: (() => CallPath) | undefined
+}
+
+/** The contracts between the signer of a transaction and a native call. */
+export interface CallPath {
+  /** The signer, if it has deployed each of these contracts, so that no code of another party runs. */
+  readonly soleActor: Address | undefined
+  /** If the direct caller runs its constructor: the account or contract that creates it. */
+  readonly creator: Address | undefined
 }
 
 /** The balances of accounts within a transaction. Changes are reverted with the call. */

@@ -4,15 +4,13 @@
  * @module
  */
 import { assert, EMPTY_BYTES } from '@bcos-ts/common/internal'
-import {
-  type Address,
-  SystemTableName,
-  TransactionStatus as Status,
-} from '@bcos-ts/protocol/internal'
+import { type Address, TransactionStatus as Status } from '@bcos-ts/protocol/internal'
 import { settlementNoteOf } from '@bcos-ts/protocol/internal/contracts'
 import { delegateIn } from '@bcos-ts/protocol/internal/ethereum'
+import type { CallPath } from '@bcos-ts/protocol/internal/ports'
 import type { NestedResult, VmCode, VmFrame, VmMessage, VmResult } from '@bcos-ts/protocol/ports'
 import { CODE_BYTE, NATIVE_WORK_MAX_MS, VM_STATUS } from '../call-frame.ts'
+import { type Caller, hasSafeRules2, mayDeploy, pathOf } from '../deployers.ts'
 import { newAddress } from '../new-address.ts'
 import { runPrecompiled } from '../ownership.ts'
 import {
@@ -36,9 +34,8 @@ const RESERVED_BYTE = 0xef
 export type Refusal = readonly [status: number, text: string]
 
 /** A running call frame, with the point to which its failure reverts. */
-interface Activation {
+interface Activation extends Caller {
   readonly frame: VmFrame
-  readonly message: VmMessage
   readonly mark: Mark
   readonly payment: Payment | undefined
 }
@@ -103,9 +100,13 @@ export class Frames {
    */
   deployRefusal(): Refusal | undefined {
     const { actor } = this.#host
-    return this.#world.tables.open(SystemTableName.tables)?.isAuthorized(actor) === false
-      ? [Status.permissionDenied, `Account 0x${actor} has no permission to deploy`]
-      : undefined
+    return mayDeploy(this.#world.tables, actor)
+      ? undefined
+      : [Status.permissionDenied, `Account 0x${actor} has no permission to deploy`]
+  }
+
+  #path(): CallPath {
+    return pathOf(this.#open, this.#host.context.origin, (one) => this.#state.deployer(one))
   }
 
   /** Runs the innermost frame until it ends or calls another one. */
@@ -233,6 +234,7 @@ export class Frames {
         this.#state.note(settlementNoteOf(entry, this.#world.suite))
       },
       noteWork: work?.countMs,
+      path: () => this.#path(),
       noteAdministration: () => (isAdministration = true),
       mayWork: (ms) => {
         this.#nativeWorkMs += ms
@@ -279,7 +281,8 @@ export class Frames {
     const { origin } = this.#host.context
     const managers = [origin, ...state.managers(sender).filter((manager) => manager !== origin)]
     this.#world.work?.countContract(managers.length)
-    state.create(address, managers)
+    const deployer = hasSafeRules2(this.#world.tables) ? this.#path().soleActor : undefined
+    state.create(address, managers, deployer)
     state.transfer(sender, address, value)
     return this.#activate(message, { bytes: data }, mark)
   }

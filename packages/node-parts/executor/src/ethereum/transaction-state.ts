@@ -8,6 +8,7 @@ import { type Address, type LogEntry, ZERO_ADDRESS } from '@bcos-ts/protocol/int
 import type { ExecutionNote } from '@bcos-ts/protocol/internal/contracts'
 import type { AccessListEntry } from '@bcos-ts/protocol/internal/ethereum'
 import type { EthereumAccountState, NativeBalances, VmCode } from '@bcos-ts/protocol/internal/ports'
+import { hasSafeRules2, storedDeployer, storeDeployer } from '../deployers.ts'
 import type { World } from '../world.ts'
 
 const NO_CODE: VmCode = { bytes: EMPTY_BYTES }
@@ -48,6 +49,8 @@ class Account {
    * created the contract.
    */
   managers: readonly Address[] | undefined = undefined
+  /** The deployer of a contract that this transaction has created. */
+  deployer: Address | undefined = undefined
   isDestroyed = false
   isWarm = false
   wasWarm = false
@@ -202,10 +205,16 @@ export class TransactionState implements NativeBalances {
     return managers === undefined || hasTable ? this.#stored.managers(address) : managers
   }
 
-  create(address: Address, managers: readonly Address[]): void {
+  deployer(address: Address): Address | undefined {
+    const { managers, deployer } = this.#account(address)
+    return managers === undefined ? storedDeployer(this.#world.tables, address) : deployer
+  }
+
+  create(address: Address, managers: readonly Address[], deployer: Address | undefined): void {
     const account = this.#account(address)
     account.storedCode = NO_CODE
     this.#set(account, 'managers', managers)
+    this.#set(account, 'deployer', deployer)
     this.raiseNonce(address)
     this.#unpublished.push(account)
   }
@@ -316,6 +325,8 @@ export class TransactionState implements NativeBalances {
     const { address, managers, newCode } = account
     if (managers !== undefined && !account.hasTable) {
       this.#stored.createContract(address, managers)
+      const { tables } = this.#world
+      if (hasSafeRules2(tables)) storeDeployer(tables, address, account.deployer)
       this.#set(account, 'hasTable', true)
     }
     if (newCode !== undefined && !account.isCodeStored) {
