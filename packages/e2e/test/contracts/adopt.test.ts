@@ -116,7 +116,7 @@ it('adopts the protections, also with a node on another machine', async () => {
   const second = new SystemConfig({ client: client.group(2), account: stranger })
   await expect(second.setValueByKey('tx_count_limit', '7')).rejects.toThrow('extension adopt')
   expect((await run('extension', 'adopt', chain.folder)).text).toContain(
-    `The committee of group 2 is 0x${owner.address}`,
+    `Group 2 has the owner 0x${owner.address}`,
   )
 
   renameSync(join(chain.folder, 'owner.pem'), join(elsewhere, 'owner.pem'))

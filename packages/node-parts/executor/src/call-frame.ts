@@ -236,6 +236,7 @@ export class CallFrames implements VmHost {
       emitLog: (this.#onNativeLog ??= this.#emitNativeLog.bind(this)),
       noteWork: work?.countMs,
       noteCppCrash: work?.noteCppCrash,
+      noteForeignRow: work?.noteForeignRow,
       mayWork: (this.#onNativeWork ??= this.#mayWork.bind(this)),
       path: (this.#onNativePath ??= this.#path.bind(this)),
     })

@@ -24,9 +24,9 @@ const GUIDE = {
   },
   EXECUTOR_UNSAFE_TRANSACTION: {
     cause:
-      'A proposed block has a transaction that sealers refuse. A refused CREATE undoes its earlier writes while their events stay, a contract administers the group with the rights of the signer, a call would end the C++ nodes of the group, or the execution throws or does not end in time.',
+      'A proposed block has a transaction that sealers refuse. A refused CREATE undoes its earlier writes while their events stay, a contract administers the group with the rights of the signer or changes a row of a foreign table, a call would end the C++ nodes of the group, or the execution throws or does not end in time.',
     evidence:
-      'Log: `The proposed block is refused`. The sender gets `TransactionUndoesWrites` with status 25, or `TransactionAdministersIndirectly` or `TransactionEndsCppNodes` with status 21, or `TransactionDefective` with status 27.',
+      'Log: `The proposed block is refused`. The sender gets `TransactionUndoesWrites` or `TransactionChangesForeignRow` with status 25, or `TransactionAdministersIndirectly` or `TransactionEndsCppNodes` with status 21, or `TransactionDefective` with status 27.',
     remedy:
       'Nothing on this node: the next leader proposes the other transactions. The sender needs the permission to deploy, calls the native contract directly, or corrects its call of the table. A defective transaction shows a mistake in its contract. `tx_execute.refuse_undone_writes` and `tx_execute.refuse_indirect_administration` switch the first two checks off.',
   },

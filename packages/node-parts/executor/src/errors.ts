@@ -57,6 +57,7 @@ const HAZARDS: Readonly<Record<Hazard, string>> = {
   undoneWrites: 'a refused CREATE undoes its earlier writes, and it goes on',
   endsCppNodes: 'a call of a native contract would end the C++ nodes of the group',
   indirectAdministration: 'a contract administers the group with the rights of its signer',
+  foreignRow: 'a contract changes a row of a table that it may not write',
   differentResults: 'sealers get different results for it',
   exception: 'its execution throws',
   timeout: 'its execution does not end in time',

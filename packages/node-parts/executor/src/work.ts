@@ -247,6 +247,7 @@ export class WorkMeter {
    */
   #exempt = 0
   #hasReports = false
+  #hasForeignRow = false
   #watch: WorkWatch | undefined
   #onMissingContract: ExecutionOptions['onMissingContract']
   #noteAt = Infinity
@@ -463,7 +464,14 @@ export class WorkMeter {
   /** Records that the current call of a native contract would crash a C++ node (protocol/tables §9). */
   readonly noteCppCrash = (): void => this.#tables.noteCppCrash()
 
+  /** Records that the current call of a native contract changes a row that its caller may not write. */
+  readonly noteForeignRow = (): void => void (this.#hasForeignRow = true)
+
   countNativeCall(bytes: number): void {
+    if (this.#hasForeignRow) {
+      this.#hasForeignRow = false
+      this.refuse('foreignRow')
+    }
     if (this.#tables.endsCppNodes) this.refuse('endsCppNodes')
     this.count(WORK.nativeCall + WORK.nativeByte * bytes)
   }

@@ -116,7 +116,9 @@ describe('the sealers', () => {
     expect(await governors()).toEqual([FIRST, SECOND])
     const votes = await chain.sendAll([SECOND, FIRST], about('grantCommitteeMember', THIRD))
     expect(votes).toEqual([0, 1])
-    expect(toHex(chain.chain.store.headHash())).toMatchInlineSnapshot(`"6fbeda3eba76b2244d1001aa4bea7f073403a4c2427dc88a655d43543607de41"`)
+    expect(toHex(chain.chain.store.headHash())).toMatchInlineSnapshot(
+      `"6fbeda3eba76b2244d1001aa4bea7f073403a4c2427dc88a655d43543607de41"`,
+    )
   })
 
   it('each name the first governors of a group that has none', async () => {

@@ -45,6 +45,11 @@ contract Lazy {
     other.last().set("note", "forged");
     first().set("step", "forged");
   }
+  function alter() public { first().set("step", "forged"); }
+  function move() public {
+    Factory(address(0x1001)).createTable("loot", "step", "id,note");
+    Factory(address(0x1001)).openTable("loot").insert("forged", first());
+  }
   function publish(string memory version) public returns (int256) {
     return Names(address(0x1004)).insert("Orders", version, "0x00000000000000000000000000000000000000aa", "");
   }
@@ -238,6 +243,40 @@ it('in a closed group, the deployer needs a vote to write past its first contrac
     expect(await write(contract)).toBe(1)
 })
 
+it.each([
+  ['safe_rules', { extensions: ['safe_rules'] }],
+  ['table_owners', { extensions: ['table_owners'], isOpen: false, owner: undefined }],
+] as const)('with only %s, sealers refuse a change of a foreign row', async (_, init) => {
+  const { chain, deploy, write, first } = await open({
+    ...init,
+    sealers: [DEVELOPER, STRANGER, USER],
+  })
+  const thief = await deploy(STRANGER, 'Lazy')
+  await write(first)
+  const { store, executor } = chain.chain
+  const propose = (...calls: readonly Call[]) => {
+    const header = { ...store.head(), number: store.height() + 1, parentHash: store.headHash() }
+    const transactions = calls.map((call) => chain.transaction(STRANGER, call))
+    return executor.execute(
+      { header, transactions, receipts: [], signatures: [] },
+      { isWorkLimited: true },
+    )
+  }
+  const honest: Call[] = [
+    [first, 'grant()'],
+    [first, 'write()'],
+    [first, 'grant()'],
+  ]
+  expect(propose(...honest).block.receipts.map(({ status }) => status)).toEqual([0, 0, 0])
+  const thefts: Call[] = [
+    [thief, 'tamper(address)', `0x${first}`],
+    [thief, 'alter()'],
+    [thief, 'move()'],
+  ]
+  for (const theft of thefts)
+    expect(() => propose(...honest, theft)).toThrow('a row of a table that it may not write')
+})
+
 it('stored blocks keep their hashes, with and without the extension', async () => {
   const hashes = []
   for (const extensions of [['safe_rules'], ['safe_rules', 'safe_rules_2']] as const) {
@@ -255,8 +294,8 @@ it('stored blocks keep their hashes, with and without the extension', async () =
   }
   expect(hashes).toMatchInlineSnapshot(`
     [
-      "fd459595724553490bf3eb9d0e26a041303c3779f6ccb6dd19847142e8f1baf1",
-      "082bd06d13a5f8dbf00a3265bb821940905209f5d6d4471e00bfb2415fcd47c4",
+      "4e74b6e3c62c52858b3197abd4c122172806a03047513b1513221a391afbf2cd",
+      "83b2e5a22cbf9073f551c935a3c66b4d5879f91bc6f45c415592d65dd54782ab",
     ]
   `)
 })

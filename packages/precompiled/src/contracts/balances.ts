@@ -17,6 +17,7 @@ import type { NativeBalances, TableDefinition } from '@bcos-ts/protocol/internal
 import { builtIn, BY_VOTE } from '../framework/built-in-function.ts'
 import { type NativeContract, type NativeFrame } from '../framework/declaration.ts'
 import { refuse } from '../framework/refusal.ts'
+import { assertNotReplaced } from '../safe-rules.ts'
 import { committeeOf, isOfCommittee, prefixed } from './access-rows.ts'
 import { type Proposal, vote } from './committee-votes.ts'
 import { fieldOf, newRow, ownTable, putRow, where } from './rows.ts'
@@ -81,6 +82,7 @@ function isGoverned({ tables }: NativeFrame): boolean {
 
 function mint(call: NativeFrame, to: Address, amount: bigint): void {
   requireOwnCall(call)
+  assertNotReplaced(call.tables, call.sender)
   if (!minters(call).includes(call.sender) || !isGoverned(call)) {
     refuse(
       `Account ${prefixed(call.sender)} is no minter. The committee names one with grantMinter`,

@@ -8,6 +8,7 @@ import { functionsOf, type NativeFrame, type NativeObject } from '../framework/d
 import { refuse } from '../framework/refusal.ts'
 import { parseWide } from '../numbers.ts'
 import { parseAddress } from '../text.ts'
+import { noteChangeOf } from './passed-row.ts'
 import { fieldOf } from './rows.ts'
 
 const method = functionsOf<Entry>()
@@ -33,8 +34,10 @@ function wordOf(row: Entry, name: ByteText, start: number): Uint8Array {
   return word
 }
 
-const set = ({ self }: NativeFrame<Entry>, name: ByteText, value: unknown): void =>
-  self.set(name, String(value))
+function set(call: NativeFrame<Entry>, name: ByteText, value: unknown): void {
+  noteChangeOf(call, call.self)
+  call.self.set(name, String(value))
+}
 
 export const entryObject: NativeObject<Entry> = {
   name: 'Entry',

@@ -8,7 +8,7 @@ import { functionsOf, type NativeObject } from '../framework/declaration.ts'
 import { refuse } from '../framework/refusal.ts'
 import { entryObject } from './entry.ts'
 import { checkKey, checkValues } from './limits.ts'
-import { passedRow } from './passed-row.ts'
+import { noteChangeOf, passedRow } from './passed-row.ts'
 import { capacityOf } from './rows.ts'
 import { tableWriter } from './table-owners.ts'
 import { checkCallerMayWrite } from './write-permission.ts'
@@ -45,6 +45,7 @@ export const kvTableObject: NativeObject<Table> = {
         gas.charge('Select', rows.length)
         const writer = tableWriter(call, table)
         const isNew = rows.length === 0
+        if (isNew) noteChangeOf(call, row)
         const count = isNew
           ? table.insert(key, passedRow(call, row, true), writer)
           : table.update(key, row, { writer })

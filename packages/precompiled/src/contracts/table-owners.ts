@@ -44,6 +44,8 @@ interface Owners {
   readonly areComplete: boolean
   /** With `safe_rules`: the rows that were read. */
   readonly committed: Map<string, string | undefined> | undefined
+  /** The owners of the tables that this block has created. */
+  readonly created: Map<string, Address>
 }
 
 /** Caches the rules and owners of tables for each block. Each write asks for them, and the committed state does not change. */
@@ -57,6 +59,7 @@ function ownersIn(tables: StateTables): Owners {
       areRecorded: (safe ?? committedConfig(tables, EXTENSION_KEYS.table_owners)) !== undefined,
       areComplete: safe?.enableNumber === 0,
       committed: safe && new Map(),
+      created: new Map(),
     }
     answers.set(tables, answer)
   }
@@ -88,7 +91,10 @@ export function createOwnTable(call: Frame, definition: TableDefinition): number
   if (code === TABLE_EXISTS && hasSafeRules2(tables)) shareTable(call, definition)
   if (code !== ResultCode.done) return code
   call.gas.charge('CreateTable')
-  if (ownersIn(tables).areRecorded) writeValue(tables, tableOwnerKey(definition.name), sender)
+  const owners = ownersIn(tables)
+  if (!owners.areRecorded) return code
+  writeValue(tables, tableOwnerKey(definition.name), sender)
+  owners.created.set(definition.name, sender)
   return code
 }
 
@@ -168,4 +174,19 @@ export function tableWriter(call: Frame, table: Table): Writer {
   return refuse(
     `The table ${name} belongs to ${holderOf(owner)}. ${isClosed(tables) ? 'The sealers let' : 'The owner or the committee of the group lets'} another account or contract write it with: grantUserTableManager ${name} 0x${sender}`,
   )
+}
+
+/** Whether a group without `safe_rules_2` would accept a write of the direct caller. It opens no table, because that can change the state root. */
+export function couldWrite({ tables, origin, sender, isDelegated }: Frame, table: Table): boolean {
+  const { areRecorded, areComplete, created } = ownersIn(tables)
+  const { name } = table
+  const owner = areRecorded
+    ? (committedConfig(tables, tableOwnerKey(name))?.value ?? created.get(name))
+    : undefined
+  const isOwned =
+    owner !== undefined ||
+    (areComplete && tables.committedRows(SystemTableName.tables, name).length > 0)
+  if (!isOwned) return table.isAuthorized(origin)
+  if (isDelegated === true) return false
+  return isListed(table, sender) || (sender === owner && table.isAuthorized(origin))
 }

@@ -8,7 +8,7 @@ import { conditionObject } from './condition.ts'
 import { entriesObject } from './entries.ts'
 import { entryObject } from './entry.ts'
 import { checkKey, checkValues } from './limits.ts'
-import { passedRow } from './passed-row.ts'
+import { noteChangeOf, passedRow } from './passed-row.ts'
 import { capacityOf } from './rows.ts'
 import { tableWriter } from './table-owners.ts'
 import { checkCallerMayWrite } from './write-permission.ts'
@@ -42,7 +42,9 @@ export const tableObject: NativeObject<Table> = {
         const row = call.objects.get(entryObject, entry)
         checkKey(key)
         checkValues(row)
-        const count = call.self.insert(key, passedRow(call, row), tableWriter(call, call.self))
+        const writer = tableWriter(call, call.self)
+        noteChangeOf(call, row)
+        const count = call.self.insert(key, passedRow(call, row), writer)
         if (count > 0) {
           call.gas.growMemory(row.capacity() * count)
           call.gas.charge('Insert', count)

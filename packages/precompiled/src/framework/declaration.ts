@@ -61,6 +61,8 @@ export interface NativeFrame<TSelf = undefined> {
   readonly noteWork?: NativeCall['noteWork']
   /** See `NativeCall.noteCppCrash`. */
   readonly noteCppCrash?: NativeCall['noteCppCrash']
+  /** See `NativeCall.noteForeignRow`. */
+  readonly noteForeignRow?: NativeCall['noteForeignRow']
   readonly objects: NativeObjects
 }
 

@@ -194,6 +194,7 @@ export class Session implements NativeSession {
       mayWork,
       noteWork: call.noteWork,
       noteCppCrash: call.noteCppCrash,
+      noteForeignRow: call.noteForeignRow,
       isDelegated: call.isDelegated,
       isStatic: call.isStatic,
       emitLog: call.emitLog,

@@ -104,9 +104,15 @@ export interface SenderStanding {
 /**
  * Why sealers refuse a valid transaction. `undoneWrites`: a refused CREATE has undone earlier writes, and the transaction
  * went on. `indirectAdministration`: a contract has administered the group with the rights of the signer.
- * `endsCppNodes`: the group has C++ members, and a call of a native contract would end them. The others are defects.
+ * `endsCppNodes`: the group has C++ members, and a call of a native contract would end them. `foreignRow`: a contract has
+ * changed a row through an entry, although it may not write its table. The others are defects.
  */
-export type Hazard = 'undoneWrites' | 'indirectAdministration' | 'endsCppNodes' | Defect
+export type Hazard =
+  | 'undoneWrites'
+  | 'indirectAdministration'
+  | 'endsCppNodes'
+  | 'foreignRow'
+  | Defect
 
 /** The first transaction of a block that sealers refuse. */
 export type UnsafeTransaction = { readonly index: number; readonly hazard: Hazard }

@@ -43,6 +43,8 @@ export interface NativeCall {
   readonly noteWork?: ((ms: number) => void) | undefined
   /** Reports that this call would end a C++ node (protocol/tables §9). It changes no result. */
   readonly noteCppCrash?: (() => void) | undefined
+  /** Reports that this call changes a row of a table that its caller may not write, so that sealers can refuse it. It changes no result. */
+  readonly noteForeignRow?: (() => void) | undefined
   /** Reports that this call administers the group although `administers` has said no, so that sealers can refuse it. It changes no result. */
   readonly noteAdministration?: (() => void) | undefined
   /** Whether the call is a DELEGATECALL or CALLCODE. In a DELEGATECALL, `sender` is the caller's caller. @default false */

@@ -51,6 +51,7 @@ const HAZARDS: readonly Hazard[] = [
   'differentResults',
   'exception',
   'timeout',
+  'foreignRow',
 ]
 /** Format version of the packet types that only bcos-ts has. */
 const VERSION = 1

@@ -81,6 +81,12 @@ export const SEALER_REFUSALS: Readonly<Record<Hazard | 'work', ImportResult>> = 
     reason:
       'TransactionAdministersIndirectly: a contract that it calls would administer the group with the rights of the sender; call native contracts directly',
   },
+  foreignRow: {
+    hazard: 'foreignRow',
+    status: Status.permissionDenied,
+    reason:
+      'TransactionChangesForeignRow: a contract changes or inserts an Entry of a table that it may not write; copy its fields into a new Entry, or adopt the extension safe_rules_2',
+  },
   differentResults: {
     hazard: 'differentResults',
     status: Status.gasOverflow,
