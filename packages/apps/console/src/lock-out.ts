@@ -106,7 +106,7 @@ export async function riskOfEarlyGrant(
 
 const OPEN_TO_ALL: Partial<Record<PermissionKind, readonly [action: string, right: string]>> = {
   deployAndCreate: ['deploy contracts and create tables', 'DeployAndCreateManager'],
-  cns: ['register names, also new versions of their own', 'CNSManager'],
+  cns: ['register new names', 'CNSManager'],
 }
 
 /** Asks on a terminal before a first grant ends a right of all accounts. A script goes on, because a revocation undoes it. */

@@ -237,6 +237,8 @@ const TEXTS = {
     'it lacks the extension asset_creators: if the regulator loses its viewing key, an asset of "asset create" cannot get a new auditor',
   noSafeRules:
     'it lacks the extension safe_rules: any account writes a table without an access list, a contract sees any value that a sender claims, and a stranger can add a version to a name of CNS',
+  noSafeRules2:
+    'it lacks the extension safe_rules_2: a replaced key of the owner can come back, the contracts of one deployer cannot share a table, votes end after 10,000 blocks, and only the sealers keep a contract from changing foreign rows',
   noSafeRulesRemedy:
     'Update all nodes of the group. Then run: bcos-ts extension adopt CHAIN_FOLDER. In an alliance, run: bcos-ts extension propose {name} -g {group} --folder FOLDER',
   openTables: 'every account can write {count} of its tables from before safe_rules: {tables}',
@@ -440,6 +442,7 @@ const MISSING: Partial<Record<ExtensionName, readonly [detail: Code, remedy: Cod
   ownership: ['noOwnership', 'noExtensionRemedy'],
   asset_creators: ['noAssetCreators', 'noExtensionRemedy'],
   safe_rules: ['noSafeRules', 'noSafeRulesRemedy'],
+  safe_rules_2: ['noSafeRules2', 'noSafeRulesRemedy'],
 }
 
 /** What it means that a group lacks an extension which a new group would have, and the remedy. */

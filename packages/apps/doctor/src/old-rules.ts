@@ -79,8 +79,11 @@ function checkGroup(
     ),
   )
   const { undecidedWaitMs, isWaitExplicit = false, hasCppMembers = false } = config.sync
-  for (const name of missingExtensions(names))
-    findings.push(warning(check, ...sayMissing(name, group)))
+  // The vote on `safe_rules` includes `safe_rules_2`.
+  const missing = missingExtensions(names).filter(
+    (name) => name !== 'safe_rules_2' || names.has('safe_rules'),
+  )
+  for (const name of missing) findings.push(warning(check, ...sayMissing(name, group)))
   if (!hasCommittee && !names.has('closed_group') && !names.has('safe_rules'))
     findings.push(warning(check, say('noCommittee'), say('noCommitteeRemedy')))
   const isWanted = names.size === 0 ? hasCppMembers : !isWaitExplicit

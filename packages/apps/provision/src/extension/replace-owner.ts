@@ -1,5 +1,5 @@
 /**
- * Replaces those who govern the open groups of a chain, with the keys of all sealers (operating/owner-key).
+ * Replaces those who govern the open groups of a chain, with the keys of all sealers (guides/who-may-write).
  * @module
  */
 import { existsSync, renameSync } from 'node:fs'

@@ -215,6 +215,8 @@ export const FINDINGS_ZH: Readonly<Record<string, string>> = {
     '未启用 asset_creators 扩展：如果监管方丢失查看密钥，由 "asset create" 创建的资产无法更换审计方',
   noSafeRules:
     '未启用 safe_rules 扩展：任何账户都能写入没有访问列表的表，合约会看到发送方随意声明的金额，陌生账户还能为他人的 CNS 名称添加版本',
+  noSafeRules2:
+    '未启用 safe_rules_2 扩展：已被替换的所有者密钥可能重新获得权限，同一部署者的合约不能共用一张表，投票在 10,000 个区块后失效，并且只能依靠共识节点阻止合约修改他人的表记录',
   noSafeRulesRemedy:
     '请升级群组的所有节点，然后运行：bcos-ts extension adopt CHAIN_FOLDER。在联盟中请运行：bcos-ts extension propose {name} -g {group} --folder FOLDER',
   openTables: '有 {count} 张早于 safe_rules 的表可由任何账户写入：{tables}',
