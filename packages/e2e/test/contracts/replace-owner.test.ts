@@ -1,4 +1,4 @@
-// @module-tag system
+// @module-tag long
 /** The sealers of a running chain replace a lost or stolen key, and no group goes back to it. */
 import { execFile } from 'node:child_process'
 import { existsSync, readdirSync, readFileSync, renameSync, rmSync } from 'node:fs'
