@@ -62,8 +62,9 @@ contract Till is Connected {
         // On 2.x, a calling contract could keep the order and drop the last write, so that the seller is never paid.
         require(msg.sender == tx.origin, "only accounts can buy");
         require(token.transferFrom(msg.sender, address(this), amount), "not paid");
-        // The other group refuses the message after a day, and the buyer gets the money back.
         bytes memory order = abi.encode(msg.sender, item, amount);
+        // The other group refuses the message after a day, and the buyer gets the money back.
+        // block.timestamp counts milliseconds
         uint256 sequence = Messenger(messenger).send(channel, peer, order, block.timestamp + 86400000, 200000);
         payments[sequence] = Payment(msg.sender, amount);
     }

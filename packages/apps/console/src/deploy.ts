@@ -88,7 +88,9 @@ async function withLibraries(
   option: PublishOption,
 ): Promise<Uint8Array> {
   const addresses: Uint8Array[] = []
-  for (const { library, sourceName = '' } of compiled.libraries ?? []) {
+  for (const { library: linked, sourceName = '' } of compiled.libraries ?? []) {
+    // The check of a contract's time units has covered the functions of its libraries.
+    const library = compiled.countsMilliseconds ? { ...linked, countsMilliseconds: true } : linked
     const code = await withLibraries(session, library, deployed, option)
     const address =
       (await knownLibrary(session, code)) ?? (await deployLibrary(session, library, code, option))

@@ -139,7 +139,7 @@ const GUIDE = {
   },
   SDK_TIME_UNIT: {
     cause:
-      'A contract calculates with `block.timestamp`, or reads it and has a time unit such as `1 hours`. Such code usually counts seconds, but blocks count milliseconds in a group without the extension `ethereum`.',
+      'A contract has a time unit such as `1 hours`, or calculates with `block.timestamp` or compares it, and does not state that it counts milliseconds. Such code usually counts seconds, but blocks count milliseconds in a group without the extension `ethereum`.',
     evidence:
       'Thrown before a deployment is sent, with the file and the line. In bytecode, the client finds a sum, a comparison, or a number such as 86400.',
     remedy:

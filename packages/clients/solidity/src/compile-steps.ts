@@ -13,7 +13,7 @@ import { outlineOf } from './scan.ts'
 import { OTHER_HASH, sm3Source } from './sm3-source.ts'
 import { layoutFinder, type StoredVariable } from './storage-layout.ts'
 import type { SyntaxNode } from './syntax-tree.ts'
-import { mayLookLikeSeconds, mayReadTime, type ParsedSource, timeUnitFinder } from './time-units.ts'
+import { mayCountTime, type ParsedSource, timeFinder, type TimeOfContract } from './time-units.ts'
 import { satisfiesPragma } from './versions.ts'
 
 interface CompilerOutput {
@@ -26,7 +26,7 @@ interface Compilation {
   readonly units: CompiledUnits
   readonly compiler: CompilerChoice
   readonly viaIR: boolean
-  /** Empty if no source has a time unit, and no layouts are wanted. */
+  /** Empty if no source names the time or a time unit, and no layouts are wanted. */
   readonly parsed: ReadonlyMap<string, ParsedSource>
 }
 
@@ -163,7 +163,7 @@ function* allUnits(request: Job): Generator<CompilerRun, AllUnits, string> {
     parsed = new Map(),
     viaIR = false,
   } = own ?? (yield* compileUnits(request, true)) ?? {}
-  const timeUnitOf = timeUnitFinder(parsed)
+  const timeOf = timeFinder(parsed)
   const toCode = (unit: string, output: ContractOutput): Uint8Array => {
     const code = unlinkedCode(output)
     if (own !== undefined || code.length === 0) return code
@@ -185,14 +185,14 @@ function* allUnits(request: Job): Generator<CompilerRun, AllUnits, string> {
     parsed,
     viaIR,
     contractOf: (unit, name) =>
-      toContract({ unit, name }, units, { toCode, sourceOf, timeUnitOf, sources }),
+      toContract({ unit, name }, units, { toCode, sourceOf, timeOf, sources }),
   }
 }
 
 interface Maker {
   readonly toCode: (unit: string, output: ContractOutput) => Uint8Array
   readonly sourceOf: (unit: string, contract: string) => PublishedSource | undefined
-  readonly timeUnitOf: (unit: string, contract: string) => string | undefined
+  readonly timeOf: (unit: string, contract: string) => TimeOfContract
   readonly sources: CompileRequest['sources']
 }
 
@@ -209,15 +209,13 @@ function toContract(
     .filter((one) => one !== output)
   const errors = others.flatMap(({ abi }) => errorsOf(abi))
   const source = maker.sourceOf(unit, name)
-  const timeUnit = maker.timeUnitOf(unit, name)
   const code = maker.toCode(unit, output)
   return {
     name,
     abi: output.abi,
     code,
     ...(source && { source }),
-    ...(timeUnit !== undefined && { timeUnit }),
-    ...(timeUnit === undefined && mayLookLikeSeconds(code) && { countsMilliseconds: true }),
+    ...maker.timeOf(unit, name),
     ...(libraries.length > 0 && { libraries }),
     ...(errors.length > 0 && { errors }),
   }
@@ -290,7 +288,7 @@ function inputFor(compiler: CompilerChoice, request: Job, isFallback: boolean): 
   const selected = ['abi', 'evm.bytecode.object', 'evm.bytecode.linkReferences']
   if (isFallback) selected.push('evm.methodIdentifiers')
   if (wantsLayouts) selected.push('storageLayout')
-  const trees = (wantsLayouts || sources.values().some(mayReadTime)) && { '': ['ast'] }
+  const trees = (wantsLayouts || sources.values().some(mayCountTime)) && { '': ['ast'] }
   return JSON.stringify({
     language: 'Solidity',
     sources: Object.fromEntries([...sources].map(([unit, text]) => [unit, sourceFor(text, suite)])),

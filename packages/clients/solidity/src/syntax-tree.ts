@@ -48,6 +48,13 @@ export interface SyntaxNode {
   /** The parts of a tuple, which can leave one out. */
   readonly components?: readonly (SyntaxNode | null)[]
   readonly modifierName?: SyntaxNode
+  /** The base in a contract's list of bases. */
+  readonly baseName?: SyntaxNode
+  /** Of a function in Solidity 0.4. Later compilers write the kind `constructor`. */
+  readonly isConstructor?: boolean
+  readonly storageLocation?: string
+  /** The blocks of a `try` statement, beginning with that of its success. */
+  readonly clauses?: readonly SyntaxNode[]
   /** The fields of a struct. */
   readonly members?: readonly SyntaxNode[]
   readonly parameters?: SyntaxNode

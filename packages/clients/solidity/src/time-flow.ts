@@ -1,38 +1,37 @@
 /**
- * Follows `block.timestamp` through variables, fields and internal functions, to find where it meets a value whose unit is
- * unknown. A time that is only stored, emitted, hashed, written as text or given to another contract meets none.
+ * Follows `block.timestamp` through variables, fields and functions, to find where it is calculated with or compared. A time
+ * that is only stored, returned, emitted, hashed or compared with 0 is right in any unit.
  * @module
  */
 import { type Declarations, nodesIn, type SyntaxNode } from './syntax-tree.ts'
 
-/** The code of one contract. */
+/** The code through which the time is followed. */
 export interface Tree {
   readonly byId: Declarations
   readonly parents: ReadonlyMap<SyntaxNode, SyntaxNode>
   readonly code: readonly SyntaxNode[]
 }
 
-/** The nodes that get the time next, or `meets` if it is calculated with. */
-type Next = readonly (SyntaxNode | undefined)[] | 'meets'
+/** What an expression does with the time. */
+interface Step {
+  /** The expressions and variables that have the time next. */
+  readonly holders?: readonly (SyntaxNode | undefined)[]
+  /** The parameters that get the time as an argument. */
+  readonly parameters?: readonly (SyntaxNode | undefined)[]
+  /** Also set where the time goes to code that cannot be followed: assembly, and a function in a variable. */
+  readonly isCalculation?: boolean
+}
 
-const SAME_UNIT: ReadonlySet<unknown> = new Set('+ - < > <= >= += -='.split(' '))
-/** The function of the relay's library `ChainRules` that accepts both units. */
-const TO_MILLISECONDS = 'toMs'
-const MINUTE_MS = 60_000
+const COMPARISONS: ReadonlySet<unknown> = new Set('== != < > <= >='.split(' '))
 
 const typeOf = (node: SyntaxNode | undefined): string =>
   node?.typeDescriptions?.typeIdentifier ?? ''
 
-const constantOf = (node: SyntaxNode | undefined): number =>
-  Number(/^t_rational_(\d+)_by_1$/.exec(typeOf(node))?.[1])
+/** A tuple gives the time to all of its variables, but those of these types cannot have it. */
+const canHoldTime = (node: SyntaxNode): boolean =>
+  !/^t_(?:bool|address|string|contract|enum)/.test(typeOf(node))
 
-/** Zero and whole minutes in milliseconds fit the time, and so does the limit of a type. */
-const fitsMilliseconds = (node: SyntaxNode | undefined): boolean =>
-  constantOf(node) % MINUTE_MS === 0 ||
-  constantOf(node) >= 2 ** 32 - 1 ||
-  node?.memberName === 'max'
-
-const variablesIn = (node: SyntaxNode | undefined): readonly SyntaxNode[] =>
+const variablesIn = (node: SyntaxNode | null | undefined): readonly SyntaxNode[] =>
   nodesIn(node ?? {}).filter(({ nodeType }) => nodeType === 'VariableDeclaration')
 
 /** The variable or the field that an assignment to `target` changes. */
@@ -41,104 +40,155 @@ const variableOf = (target: SyntaxNode | undefined, byId: Declarations): SyntaxN
     ? byId.get(target?.referencedDeclaration)
     : variableOf(target.baseExpression, byId)
 
-function functionOf(node: SyntaxNode | undefined, tree: Tree): SyntaxNode | undefined {
-  if (node === undefined || node.nodeType === 'FunctionDefinition') return node
-  return functionOf(tree.parents.get(node), tree)
+function enclosing(type: string, node: SyntaxNode | undefined, tree: Tree): SyntaxNode | undefined {
+  if (node === undefined || node.nodeType === type) return node
+  return enclosing(type, tree.parents.get(node), tree)
 }
 
-/** An override is called through the declaration of its base, which has the same name. */
-const callsOf = (definition: SyntaxNode | undefined, { byId, code }: Tree): readonly SyntaxNode[] =>
-  code.filter(
-    ({ kind, expression }) =>
-      kind === 'functionCall' &&
-      definition !== undefined &&
-      byId.get(expression?.referencedDeclaration)?.name === definition.name,
-  )
-
-function afterOperation(node: SyntaxNode, operation: SyntaxNode): Next {
-  const { operator, leftExpression, rightExpression } = operation
-  const other = node === leftExpression ? rightExpression : leftExpression
-  if (operator === '/') return constantOf(other) % 1000 === 0 ? [] : 'meets'
-  if (!SAME_UNIT.has(operator)) return []
-  return fitsMilliseconds(other) ? [operation] : 'meets'
+/** A declaration, with those of the same name that override it or that it overrides. */
+function versionsOf(declaration: SyntaxNode, tree: Tree): readonly SyntaxNode[] {
+  const contractOf = (node: SyntaxNode) => enclosing('ContractDefinition', node, tree)
+  const home = contractOf(declaration)
+  if (home !== tree.parents.get(declaration) || !declaration.name) return [declaration]
+  const family = tree.code
+    .map(({ linearizedBaseContracts = [] }) => linearizedBaseContracts)
+    .filter((bases) => bases.includes(home?.id ?? -1))
+  const members = [...new Set(family.flat())].flatMap((id) => tree.byId.get(id)?.nodes ?? [])
+  return [declaration, ...members.filter(({ name }) => name === declaration.name)]
 }
 
-/** Whether a call fills a struct, or runs code of this contract whose result is no text. */
-const isFollowed = (call: SyntaxNode): boolean =>
-  call.kind === 'structConstructorCall' ||
-  (/^t_function_(?:internal|delegatecall)/.test(typeOf(call.expression)) &&
-    !/^t_(?:string|bytes)/.test(typeOf(call)))
+function usesOf(declaration: SyntaxNode | undefined, tree: Tree): readonly SyntaxNode[] {
+  const ids = new Set(declaration && versionsOf(declaration, tree).map(({ id }) => id))
+  return tree.code.filter((node) => ids.has(node.referencedDeclaration ?? node.declaration ?? -1))
+}
+
+/** The lists of variables that get the arguments of a struct, a function, a modifier or a contract. */
+function takersOf(callee: SyntaxNode, tree: Tree): readonly (readonly SyntaxNode[])[] {
+  if (callee.nodeType === 'StructDefinition') return [callee.members ?? []]
+  const definitions =
+    callee.nodeType === 'ContractDefinition'
+      ? (callee.nodes ?? []).filter((one) => one.kind === 'constructor' || one.isConstructor)
+      : versionsOf(callee, tree)
+  return definitions.map(({ parameters }) => variablesIn(parameters))
+}
 
 /** `node` is an argument of the call, or the value to which its function is bound. */
-function afterCall(node: SyntaxNode, call: SyntaxNode, { byId }: Tree): Next {
-  const { kind, expression = {}, arguments: given = [], names = [] } = call
-  if (kind === 'typeConversion' || /^t_function_(?:un)?wrap/.test(typeOf(expression))) return [call]
-  const callee = byId.get(expression.referencedDeclaration) ?? {}
-  const at = given.indexOf(node)
-  if (expression.memberName === 'push' && at >= 0) return [variableOf(expression.expression, byId)]
-  if (!isFollowed(call) || callee.name === TO_MILLISECONDS) return []
-  const takers = callee.members ?? variablesIn(callee.parameters)
-  // A bound function has one more parameter than arguments, and the index -1 means that first one.
-  return [
-    takers.find(({ name }) => name === names[at]) ?? takers[at + takers.length - given.length],
-  ]
-}
-
-function afterAssignment(
+function passed(
   node: SyntaxNode,
-  { operator, leftHandSide }: SyntaxNode,
+  call: SyntaxNode,
+  name: SyntaxNode | undefined,
   tree: Tree,
-): Next {
-  if (SAME_UNIT.has(operator)) return 'meets'
-  const targets = leftHandSide === node ? [] : (leftHandSide?.components ?? [leftHandSide])
-  return targets.map((target) => variableOf(target ?? undefined, tree.byId))
-}
-
-function afterVariable(variable: SyntaxNode, tree: Tree): Next {
-  const owner = functionOf(variable, tree)
-  const isResult = variablesIn(owner?.returnParameters).includes(variable)
-  const uses = tree.code.filter(
-    ({ referencedDeclaration }) => referencedDeclaration === variable.id,
+): Step {
+  const callee = tree.byId.get((name?.typeName ?? name)?.referencedDeclaration) ?? {}
+  const [given, names] = [call.arguments ?? [], call.names ?? []]
+  const at = given.indexOf(node)
+  // A bound function has one more parameter than arguments, and the index -1 means that first one.
+  const takers = takersOf(callee, tree).map(
+    (all) => all.find((one) => one.name === names[at]) ?? all[at + all.length - given.length],
   )
-  return isResult ? [...uses, ...callsOf(owner, tree)] : uses
+  return call.kind === 'structConstructorCall' ? { holders: takers } : { parameters: takers }
 }
 
-type Rule = (node: SyntaxNode, parent: SyntaxNode, tree: Tree) => Next
+function afterCall(node: SyntaxNode, call: SyntaxNode, tree: Tree): Step {
+  const { kind, expression = {} } = call
+  const type = typeOf(expression)
+  if (node === expression || kind === 'typeConversion' || /^t_function_(?:un)?wrap/.test(type))
+    return { holders: [call] }
+  if (type.startsWith('t_function_arraypush'))
+    return { holders: [variableOf(expression.expression, tree.byId)] }
+  const name = expression.nodeType === 'FunctionCallOptions' ? expression.expression : expression
+  const isPointer =
+    type.startsWith('t_function_internal') &&
+    tree.byId.get(name?.referencedDeclaration)?.nodeType !== 'FunctionDefinition'
+  if (isPointer || /^t_function_(?:add|mul)mod/.test(type)) return { isCalculation: true }
+  return passed(node, call, name, tree)
+}
 
-/** Where the time goes from an expression, by the type of its parent. */
+function afterOperation(node: SyntaxNode, operation: SyntaxNode): Step {
+  const { operator, leftExpression, rightExpression } = operation
+  const other = node === leftExpression ? rightExpression : leftExpression
+  if (COMPARISONS.has(operator)) return { isCalculation: typeOf(other) !== 't_rational_0_by_1' }
+  return { isCalculation: true, holders: operator === '+' || operator === '-' ? [operation] : [] }
+}
+
+function afterAssignment(node: SyntaxNode, assignment: SyntaxNode, { byId }: Tree): Step {
+  const { operator, leftHandSide } = assignment
+  const targets = leftHandSide === node ? [] : (leftHandSide?.components ?? [leftHandSide])
+  const variables = targets.map((target) => variableOf(target ?? undefined, byId))
+  return { holders: [assignment, ...variables], isCalculation: operator !== '=' }
+}
+
+/** The variables to which a storage pointer to an array or a mapping can point: all of its type. */
+function targetsOf(variable: SyntaxNode, { code }: Tree): readonly SyntaxNode[] {
+  if (variable.storageLocation !== 'storage') return []
+  const type = typeOf(variable).replace(/_ptr$/, '')
+  return code.filter((one) => one.nodeType === 'VariableDeclaration' && typeOf(one) === type)
+}
+
+function afterVariable(variable: SyntaxNode, tree: Tree): Step {
+  const owner = enclosing('FunctionDefinition', variable, tree)
+  const isResult = variablesIn(owner?.returnParameters).includes(variable)
+  const uses = [variable, isResult ? owner : undefined].flatMap((one) => usesOf(one, tree))
+  return { holders: [...uses, ...targetsOf(variable, tree)] }
+}
+
+type Rule = (node: SyntaxNode, parent: SyntaxNode, tree: Tree) => Step
+
+const toParent: Rule = (_, parent) => ({ holders: [parent] })
+
+/** Where the time goes from an expression, by the type of its parent. The name of a function stands for its result. */
 const RULES: Readonly<Record<string, Rule>> = {
-  TupleExpression: (_, parent) => [parent],
-  Conditional: (_, parent) => [parent],
-  VariableDeclaration: (_, parent) => [parent],
-  VariableDeclarationStatement: (_, parent) => variablesIn(parent),
-  IndexAccess: (node, parent) => (parent.baseExpression === node ? [parent] : []),
+  TupleExpression: toParent,
+  Conditional: toParent,
+  VariableDeclaration: toParent,
+  FunctionCallOptions: toParent,
+  VariableDeclarationStatement: (_, parent) => ({ holders: variablesIn(parent) }),
+  TryStatement: (_, { clauses }) => ({ holders: variablesIn(clauses?.[0]?.parameters) }),
+  IndexAccess: (node, parent) => ({ holders: parent.baseExpression === node ? [parent] : [] }),
+  UnaryOperation: (_, { operator }) => ({ isCalculation: operator !== 'delete' }),
   BinaryOperation: afterOperation,
   Assignment: afterAssignment,
   FunctionCall: afterCall,
   MemberAccess: (node, parent, tree) => {
     const call = tree.parents.get(parent)!
-    return call.expression === parent ? afterCall(node, call, tree) : []
+    const isBound = call.expression === parent && tree.byId.has(parent.referencedDeclaration)
+    return isBound && call.nodeType === 'FunctionCall' ? afterCall(node, call, tree) : {}
   },
-  ModifierInvocation: (_, { modifierName }, { byId }) =>
-    variablesIn(byId.get(modifierName?.referencedDeclaration)?.parameters),
-  Return: (_, parent, tree) => callsOf(functionOf(parent, tree), tree),
+  ModifierInvocation: (node, parent, tree) => passed(node, parent, parent.modifierName, tree),
+  InheritanceSpecifier: (node, parent, tree) => passed(node, parent, parent.baseName, tree),
+  Return: (_, parent, tree) => ({
+    holders: usesOf(enclosing('FunctionDefinition', parent, tree), tree),
+  }),
 }
 
-function after(node: SyntaxNode, tree: Tree): Next {
+function after(node: SyntaxNode, tree: Tree): Step {
   if (node.nodeType === 'VariableDeclaration') return afterVariable(node, tree)
+  if (enclosing('InlineAssembly', node, tree) !== undefined) return { isCalculation: true }
   const parent = tree.parents.get(node)!
-  return RULES[parent.nodeType ?? '']?.(node, parent, tree) ?? []
+  return RULES[parent.nodeType ?? '']?.(node, parent, tree) ?? {}
 }
 
-/** Whether the time that `read` gives is added to, compared with or divided by a value that may count seconds. */
-export function isCalculatedWith(read: SyntaxNode, tree: Tree): boolean {
-  // Assembly has no types to follow.
-  if (read.nodeType !== 'Identifier' && read.nodeType !== 'MemberAccess') return true
-  const holders = new Set([read])
-  for (const node of holders) {
-    const next = after(node, tree)
-    if (next === 'meets') return true
-    for (const one of next) if (one !== undefined) holders.add(one)
+/**
+ * Finds an expression whose time is calculated with or compared, there or in a function to which it is passed. An exempt
+ * expression may do both, but the time that it stores or returns is followed further.
+ */
+export function calculatedTime(
+  reads: readonly SyntaxNode[],
+  tree: Tree,
+  isExempt: (node: SyntaxNode) => boolean,
+): SyntaxNode | undefined {
+  // Each holder of the time, with the argument through which it has got it.
+  const all = new Map<SyntaxNode, SyntaxNode | undefined>(reads.map((read) => [read, undefined]))
+  const add = (nodes: Step['holders'] = [], argument?: SyntaxNode): void => {
+    for (const one of nodes)
+      if (one !== undefined && !all.has(one) && canHoldTime(one)) all.set(one, argument)
   }
-  return false
+  for (const [node, argument] of all) {
+    const { holders, parameters, isCalculation = false } = after(node, tree)
+    add(holders, argument)
+    if (isExempt(node)) continue
+    if (isCalculation) return argument ?? node
+    add(parameters, argument ?? node)
+  }
+  return undefined
 }

@@ -15,7 +15,7 @@ const READS = 'uint public at = block.timestamp;'
 const LOCK = 'uint public at = block.timestamp + 1 hours;'
 
 /** `B.sol` is imported. The text of each file begins in line 2. */
-function timeUnitOf(version: string, main: string, other = '', suite?: 'guomi') {
+function compile(version: string, main: string, other = '', suite?: 'guomi') {
   const pragma = `pragma solidity ${version};`
   const sources = new Map([
     [
@@ -24,8 +24,10 @@ function timeUnitOf(version: string, main: string, other = '', suite?: 'guomi') 
     ],
     ['B.sol', `${pragma}\n${other}`],
   ])
-  return compileContract({ sources, main: 'A.sol', contract: 'A', suite }).timeUnit
+  return compileContract({ sources, main: 'A.sol', contract: 'A', suite })
 }
+
+const timeUnitOf = (...given: Parameters<typeof compile>) => compile(...given).timeUnit
 
 describe.each(['0.4.25', '0.5.2', '0.6.10', '^0.8.0'])('Solidity %s', (version) => {
   const library = `library L { uint constant DAY = 1 days;
@@ -72,6 +74,18 @@ describe.each(['0.4.25', '0.5.2', '0.6.10', '^0.8.0'])('Solidity %s', (version) 
       '1 hours in B.sol:2',
     ],
     [
+      'a contract that takes the time from another one',
+      'contract A { function f(B b) public view returns (uint) { return b.time() + 1 hours; } }',
+      'interface B { function time() external view returns (uint); }',
+      '1 hours in A.sol:2',
+    ],
+    [
+      'a contract whose base reads the time under the marker',
+      'contract A is B { uint d = 1 days; }',
+      `${MARKER}\ncontract B { ${LOCK} }`,
+      '1 days in A.sol:2',
+    ],
+    [
       'a contract with the marker in a text',
       `contract A { ${LOCK} string s = "${MARKER}"; }`,
       '',
@@ -95,6 +109,22 @@ describe.each(['0.4.25', '0.5.2', '0.6.10', '^0.8.0'])('Solidity %s', (version) 
     'function f(uint d) public view returns (bool) { return time() < d; } function time() internal view returns (uint t) { t = block.timestamp; }',
     'function f(uint d) public view { uint t; uint n; (t, n) = (block.timestamp, 1); require(t > d); }',
     'modifier past(uint t, uint d) { require(t > d); _; } function f(uint d) public past(block.timestamp, d) {}',
+    'uint day = block.timestamp / 2592000;',
+    'uint second = block.timestamp / 1000;',
+    'uint second = block.timestamp % 86400;',
+    'uint later = block.timestamp * 1000;',
+    'uint later = block.timestamp + 86400000;',
+    'uint part = block.timestamp >> 10;',
+    'uint part = addmod(block.timestamp, 1, 86400);',
+    'uint at = block.timestamp; function f() public { at++; }',
+    'uint at = block.timestamp; function f() public { at /= 60; }',
+    'uint at; function f(uint d) public { require((at = block.timestamp) > d); }',
+    'function f(uint d) public view returns (bool) { return block.timestamp == d; }',
+    'function f() public view returns (uint r) { uint t = block.timestamp; assembly { r := add(t, 60) } }',
+    'uint[] all; function f(uint d) public returns (bool) { uint[] storage some = all; some.push(block.timestamp); return all[0] < d; }',
+    'function time() public view returns (uint) { return block.timestamp; } function f() public view returns (uint) { return this.time() + 60; }',
+    'function g(uint t) internal pure returns (uint) { return t + 60; } function f() public view { function (uint) pure returns (uint) h = g; h(block.timestamp); }',
+    'function text(uint t) internal pure returns (bytes memory) { return new bytes(t / 86400); } bytes day = text(block.timestamp);',
     'using L for uint; function f(uint d) public view returns (uint) { return block.timestamp.add(d); }',
   ])('reports a calculation with the time: %s', (body) => {
     const math =
@@ -102,6 +132,45 @@ describe.each(['0.4.25', '0.5.2', '0.6.10', '^0.8.0'])('Solidity %s', (version) 
     expect(timeUnitOf(version, `contract A { ${body} }`, math)).toBe(
       'an operand of block.timestamp in A.sol:2 probably',
     )
+  })
+
+  it.each([
+    [
+      'the time of a contract that it calls',
+      'contract A { function f(B b) public view returns (uint) { return b.time() + 3600; } }',
+      `contract B { function time() public view returns (uint) { return block.timestamp; } }`,
+    ],
+    [
+      'the time that a getter of another contract gives',
+      'contract A { function f(B b) public view returns (uint) { return b.at() + 3600; } }',
+      `contract B { ${READS} }`,
+    ],
+    [
+      'the time that a library with the marker returns',
+      'contract A { uint at = L.time() + 3600; }',
+      `${MARKER}\nlibrary L { function time() internal view returns (uint) { return block.timestamp; } }`,
+    ],
+    [
+      'the time that the constructor of a base gets',
+      'contract A is B(block.timestamp) {}',
+      'contract B { uint at; constructor(uint t) public { at = t + 3600; } }',
+    ],
+    [
+      'the time that a created contract gets',
+      'contract A { B b = new B(block.timestamp); }',
+      'contract B { uint at; constructor(uint t) public { at = t + 3600; } }',
+    ],
+  ])('reports a calculation with %s', (_, main, other) => {
+    expect(timeUnitOf(version, main, other)).toBe(
+      'an operand of block.timestamp in A.sol:2 probably',
+    )
+  })
+
+  it('says that a contract counts milliseconds only if its source does', () => {
+    const countsMilliseconds = (main: string) => compile(version, main).countsMilliseconds
+    expect(countsMilliseconds(`${MARKER}\ncontract A { ${LOCK} }`)).toBe(true)
+    expect(countsMilliseconds('contract A { uint a = block.timestamp / 2592000; }')).toBeUndefined()
+    expect(countsMilliseconds(`contract A { ${READS} uint price = 86400; }`)).toBeUndefined()
   })
 
   it.each([
@@ -117,16 +186,15 @@ describe.each(['0.4.25', '0.5.2', '0.6.10', '^0.8.0'])('Solidity %s', (version) 
       'a contract that passes the time on',
       `contract A { struct S { uint n; uint at; } S s; mapping(uint => uint) at;
         function f(B b, uint n) public { require(at[n] == 0 && !(at[n] > 0)); b.set(int(block.timestamp)); new B(block.timestamp);
-          keep(n, time()); text(block.timestamp); s = S({ at: block.timestamp, n: n }); s.n += 1; }
+          keep(n, time()); s = S({ at: block.timestamp, n: n }); s.n += 1; }
         function time() internal view returns (uint) { return block.timestamp; }
-        function keep(uint n, uint t) internal { at[n + 1] = t; }
-        function text(uint t) internal pure returns (bytes memory) { return new bytes(t - 1); } }`,
+        function keep(uint n, uint t) internal { at[n + 1] = t; } }`,
       'contract B { int t; constructor(uint at) public {} function set(int at) public { t = at; } }',
     ],
     [
-      'a contract that divides the time',
-      'contract A { function f(uint at) public view { require(block.timestamp / 1000 > at); } }',
-      '',
+      'a file with the marker that passes the time to a library',
+      `${MARKER}\ncontract A { uint at = L.add(block.timestamp, 1 days * 1000); }`,
+      'library L { function add(uint a, uint b) internal pure returns (uint) { return a + b; } }',
     ],
     [
       'comments and texts',
@@ -135,14 +203,14 @@ describe.each(['0.4.25', '0.5.2', '0.6.10', '^0.8.0'])('Solidity %s', (version) 
     ],
     [
       'a contract that never reads the time',
-      'contract A { struct S { uint timestamp; } S s; uint d = s.timestamp + 1 days; }',
+      'contract A { struct S { uint timestamp; } S s; uint d = s.timestamp + 1; }',
       '',
     ],
     ['an unused function of a library', `contract A { ${READS} uint d = L.one(); }`, library],
     [
       'a contract that is only called',
       `contract A { ${READS} function f(B b) public { b.g(); } }`,
-      'contract B { uint d; function g() public { d = 1 days; } }',
+      'contract B { uint d; function g() public { d = block.timestamp + 1 days; } }',
     ],
     [
       'a file with the marker',
@@ -154,11 +222,7 @@ describe.each(['0.4.25', '0.5.2', '0.6.10', '^0.8.0'])('Solidity %s', (version) 
       `${MARKER}, also in imports\ncontract A is B {}`,
       `contract B { ${LOCK} }`,
     ],
-    [
-      'a base that reads the time under the marker',
-      'contract A is B { uint d = 1 days; }',
-      `${MARKER}\ncontract B { ${LOCK} }`,
-    ],
+    ['a base with the marker', 'contract A is B {}', `${MARKER}\ncontract B { ${LOCK} }`],
   ])('reports nothing for %s', (_, main, other) => {
     expect(timeUnitOf(version, main, other)).toBeUndefined()
   })
@@ -179,7 +243,19 @@ it.each([
     'type T is uint;',
     'an operand of block.timestamp in A.sol:2 probably',
   ],
-  ['^0.8.0', 'contract A { uint now; uint at = now + 1 days; }', '', undefined],
+  ['^0.8.0', 'contract A { uint now; uint at = now + 60; }', '', undefined],
+  [
+    '^0.8.0',
+    'contract A is B { function g(uint t) internal override { at = t + 60; } }',
+    'abstract contract B { uint at; function g(uint) internal virtual; function f() public { g(block.timestamp); } }',
+    'an operand of block.timestamp in B.sol:2 probably',
+  ],
+  [
+    '^0.8.0',
+    'contract A { function f(B b) public view { try b.time{gas: 9000}() returns (uint t) { require(t > 60); } catch {} } }',
+    'contract B { function time() public view returns (uint) { return block.timestamp; } }',
+    'an operand of block.timestamp in A.sol:2 probably',
+  ],
   [
     '^0.8.0',
     'contract A { uint at = later(); }',
@@ -202,16 +278,20 @@ it.each([
   expect(timeUnitOf(version, main, other)).toBe(place)
 })
 
-it('a contract that writes the time as text is exempt from the check of its bytecode', async () => {
-  const file = join(folder, 'Text.sol')
+it.each([
+  ['', /ERC20Permit\.sol/],
+  [`${MARKER}, also in imports`, /^$/],
+])('the comment "%s" above a token whose permits have deadlines', async (comment, place) => {
+  const file = join(folder, 'Coin.sol')
   writeFileSync(
     file,
-    `pragma solidity ^0.8.20; import "@openzeppelin/contracts/utils/Strings.sol";
-    contract Text { string public at; function f() public { at = Strings.toString(block.timestamp); } }`,
+    `pragma solidity ^0.8.20; ${comment}
+    import "@openzeppelin/contracts/token/ERC20/extensions/ERC20Permit.sol";
+    contract Coin is ERC20Permit { constructor() ERC20("C", "C") ERC20Permit("C") {} }`,
   )
-  expect(compileContract(await sourcesOfFile(file, folder))).toMatchObject({
-    countsMilliseconds: true,
-  })
+  const { timeUnit = '', code } = compileContract(await sourcesOfFile(file, folder))
+  expect(timeUnit).toMatch(place)
+  expect(timeInCode(code)).toEqual({ isCalculated: true, seconds: undefined })
 })
 
 it('a contract for a national chain has its time unit too', () => {
@@ -228,12 +308,10 @@ it.each([
     import "@openzeppelin/contracts/finance/VestingWallet.sol";
     contract A is VestingWallet { constructor(uint64 at) VestingWallet(msg.sender, at, at) {} }`
   writeFileSync(file, text)
-  const {
-    timeUnit = '',
-    countsMilliseconds,
-    code,
-  } = compileContract({ ...(await sourcesOfFile(file, folder)), contract: 'A' })
+  const { timeUnit = '', countsMilliseconds } = compileContract({
+    ...(await sourcesOfFile(file, folder)),
+    contract: 'A',
+  })
   expect(timeUnit).toMatch(place)
   expect(countsMilliseconds).toBe(timeUnit === '' || undefined)
-  expect(timeInCode(code)?.isCalculated).toBe(true)
 })

@@ -12,11 +12,11 @@ export interface CompiledContract {
   /** Errors of other contracts in the sources, which this one may pass on. */
   readonly errors?: readonly AbiErrorItem[]
   /**
-   * Where a contract that reads `block.timestamp` has a time unit, such as `1 hours in Lock.sol:7`, or else calculates
-   * with the time. Absent with `countsMilliseconds`.
+   * Where the source has a time unit, such as `1 hours in Lock.sol:7`, or calculates with `block.timestamp` or compares it,
+   * without stating that it counts milliseconds.
    */
   readonly timeUnit?: string | undefined
-  /** Set if the source handles milliseconds or only records the time, although its bytecode looks like seconds. */
+  /** Set if the source states that it counts milliseconds, with the comment `// block.timestamp counts milliseconds`. */
   readonly countsMilliseconds?: boolean | undefined
   /** JSON with all that is needed to compile the contract again, for publishing it: see `Publication`. */
   readonly source?: unknown
