@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 pragma solidity >=0.4.25 <0.9.0;
 
+// block.timestamp counts milliseconds
+
 /// Time and calls with the same meaning on chains of 2.x and of Ethereum.
 library ChainRules {
     /// Milliseconds since 1970.

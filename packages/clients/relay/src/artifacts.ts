@@ -11,7 +11,7 @@ const FOLDER = join(import.meta.dirname, '..', 'artifacts')
  * The content of a JSON file in the folder `artifacts`: a compiled contract, with hexadecimal bytecode for each
  * cryptographic suite.
  */
-export interface Artifact extends Pick<CompiledContract, 'name' | 'abi'> {
+export interface Artifact extends Pick<CompiledContract, 'name' | 'abi' | 'countsMilliseconds'> {
   readonly code: Readonly<Record<SuiteName, string>>
 }
 

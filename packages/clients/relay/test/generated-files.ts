@@ -66,9 +66,10 @@ export async function contractNames(): Promise<readonly string[]> {
 }
 
 /** One line for each function, so that a change is easy to read. */
-export function artifactText({ name, abi, code }: Artifact): string {
+export function artifactText({ name, abi, code, countsMilliseconds }: Artifact): string {
   const items = abi.map((item) => `\n${JSON.stringify(item)}`).join(',')
-  return `{"name":"${name}","abi":[${items}\n],"code":${JSON.stringify(code, undefined, 1)}}\n`
+  const time = countsMilliseconds === true ? '"countsMilliseconds":true,' : ''
+  return `{"name":"${name}",${time}"abi":[${items}\n],"code":${JSON.stringify(code, undefined, 1)}}\n`
 }
 
 /** The text of `src/abi.ts`. */

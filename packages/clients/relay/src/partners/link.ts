@@ -3,7 +3,7 @@
  * Both take the same steps, and no account writes to both chains.
  * @module
  */
-import { bareHex, bytesToBigInt, equalBytes, messageOf } from '@bcos-ts/common/internal'
+import { bareHex, bytesToBigInt, equalBytes, messageOf, toHex } from '@bcos-ts/common/internal'
 import { acceptOwner, Client, httpTransport, type TransactionReceipt } from '@bcos-ts/sdk'
 import { createAccountFile, memberPath, UsageError } from '@bcos-ts/shell/internal'
 import { compiledContract } from '../artifacts.ts'
@@ -197,9 +197,17 @@ export async function endLink(partner: Partner): Promise<void> {
   await partner.member.backUp()
 }
 
-/** Whether a transaction is a deployment whose input (bytecode and constructor arguments) equals `data`. */
-export function isCreation({ to, input }: TransactionReceipt, data: Uint8Array): boolean {
-  return !/[^0]/.test(bareHex(to)) && equalBytes(input, data)
+/** The hash of the sources, which the compiler appends to the code. It never runs, and changes with each comment. */
+const SOURCE_HASH = /a264697066735822[\da-f]{68}(?=64736f6c6343)/g
+
+const withoutSourceHash = (code: Uint8Array): string => toHex(code).replaceAll(SOURCE_HASH, '-')
+
+/** Whether a transaction is a deployment whose input (bytecode and constructor arguments) equals `data`, apart from comments. */
+export function isCreation(
+  { to, input }: Pick<TransactionReceipt, 'to' | 'input'>,
+  data: Uint8Array,
+): boolean {
+  return !/[^0]/.test(bareHex(to)) && withoutSourceHash(input) === withoutSourceHash(data)
 }
 
 /**
