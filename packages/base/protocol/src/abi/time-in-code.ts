@@ -1,6 +1,6 @@
 /**
- * Finds bytecode that probably expects `block.timestamp` in seconds. Nodes run it on the code of strangers, so its work is
- * bounded.
+ * Finds bytecode that probably expects `block.timestamp` in seconds. Bytecode has no units, so only its numbers can show them.
+ * Nodes run this check on the code of strangers, so its work is bounded.
  * @module
  */
 import { utf8 } from '@bcos-ts/common/internal'
@@ -10,7 +10,16 @@ export const MILLISECONDS_MARK: Uint8Array = /* @__PURE__ */ utf8(
   'block.timestamp counts milliseconds',
 )
 
+const ADD = 0x01
+const MUL = 0x02
+const SUB = 0x03
+const DIV = 0x04
+const AND = 0x16
+const NOT = 0x19
+const KECCAK256 = 0x20
 const TIMESTAMP = 0x42
+const SLOAD = 0x54
+const SSTORE = 0x55
 const JUMP = 0x56
 const JUMPI = 0x57
 const JUMPDEST = 0x5b
@@ -23,49 +32,54 @@ const SWAP16 = 0x9f
 const RETURN = 0xf3
 /** STOP, JUMP, RETURN, REVERT and INVALID. The bytes up to the next JUMPDEST may be data. */
 const ENDS: ReadonlySet<number> = /* @__PURE__ */ new Set([0x00, JUMP, RETURN, 0xfd, 0xfe])
-/** ADD, SUB, LT, GT, SLT and SGT, whose two operands need the same unit. */
-const SAME_UNIT: ReadonlySet<number> = /* @__PURE__ */ new Set([0x01, 0x03, 0x10, 0x11, 0x12, 0x13])
-const AND = 0x16
-/** ISZERO, NOT, BALANCE, CALLDATALOAD, MLOAD and SLOAD. */
-const ONE_OPERAND: ReadonlySet<number> = /* @__PURE__ */ new Set([
-  0x15, 0x19, 0x31, 0x35, 0x51, 0x54,
+/** ADD, SUB, DIV, MOD, LT, GT, SLT and SGT: the operations in which a duration meets the time. */
+const CALCULATIONS: ReadonlySet<number> = /* @__PURE__ */ new Set([
+  0x01, 0x03, 0x04, 0x06, 0x10, 0x11, 0x12, 0x13,
 ])
+/** ISZERO, BALANCE, CALLDATALOAD, MLOAD and SLOAD. */
+const ONE_OPERAND: ReadonlySet<number> = /* @__PURE__ */ new Set([0x15, 0x31, 0x35, 0x51, SLOAD])
 /** POP, MSTORE and SSTORE, with the number of values that each takes. */
 const WITHOUT_RESULT: Readonly<Record<number, number>> = { 0x50: 1, 0x52: 2, 0x55: 2 }
-const KECCAK256 = 0x20
 /** ADDRESS, ORIGIN, CALLER, CALLVALUE, CALLDATASIZE, NUMBER and SELFBALANCE. */
 const NO_OPERAND: ReadonlySet<number> = /* @__PURE__ */ new Set([
   0x30, 0x32, 0x33, 0x34, 0x36, 0x43, 0x47,
 ])
 
-/** Solidity puts the operands of a simple expression at most this many instructions apart. */
-const NEAR = 4
 const CODE_BYTES_MAX = 65_536
-const READS_MAX = 256
-/** Instructions that are followed from one TIMESTAMP, and from all together. */
+/** The most contracts in one code, reads of the time, and durations that are looked at. */
+const PLACES_MAX = 256
+/** Instructions that are followed from one place, and from all together. */
 const STEPS_MAX = { one: 1000, all: 20_000 }
-/** Values of the stack that are assumed below the time. */
-const DEPTH = 32
+/** Instructions before a place that are read for its other operands. */
+const LEAD = 32
 
 const MINUTE = 60
 const HOUR = 3600
 const DAY = 86_400
-const WEEK = 7 * DAY
 const TEN_YEARS = 3660 * DAY
+
+/** Whole minutes in milliseconds. A number that is also whole days in seconds must be whole hours in milliseconds. */
+const isMilliseconds = (number: number): boolean =>
+  number % (1000 * (number % DAY === 0 ? HOUR : MINUTE)) === 0
+
+const isSeconds = (number: number): boolean => number % MINUTE === 0 && !isMilliseconds(number)
 
 const lengthOf = (opcode: number): number =>
   opcode > PUSH0 && opcode <= PUSH32 ? 1 + opcode - PUSH0 : 1
 
-/** Returns the operand of a PUSH of up to four bytes, and 0 for any other instruction. */
+/** The size of the number that a PUSH gives. More than four bytes are `Infinity`, and any other instruction gives `NaN`. */
 function constantAt(code: Uint8Array, at: number): number {
   const opcode = code[at]!
+  if (opcode < PUSH0 || opcode > PUSH32) return NaN
+  if (opcode > PUSH4) return Infinity
   let constant = 0
-  if (opcode <= PUSH4)
-    for (let i = 1; i < lengthOf(opcode); i++) constant = 256 * constant + code[at + i]!
-  return constant
+  for (let i = 1; i < lengthOf(opcode); i++) constant = 256 * constant + code[at + i]!
+  // The optimiser subtracts n by adding NOT (n - 1).
+  return code[at + lengthOf(opcode)] === NOT ? constant + 1 : constant
 }
 
 interface Program {
+  readonly code: Uint8Array
   /** The offset of each instruction. */
   readonly offsets: readonly number[]
   /** The offsets from which jumps count: those of the constructor, and of the code that follows it. */
@@ -79,110 +93,221 @@ function disassemble(code: Uint8Array): Program {
   for (let at = 0; at < Math.min(code.length, CODE_BYTES_MAX); at += lengthOf(code[at]!)) {
     const opcode = code[at]!
     isCode ||= opcode === JUMPDEST
-    if (isCode) offsets.push(at)
-    if (isCode && opcode === RETURN && code[at + 1] !== JUMPDEST) starts.push(at + 2)
+    if (!isCode) continue
+    offsets.push(at)
+    if (opcode === RETURN && code[at + 1] !== JUMPDEST) starts.push(at + 2)
     if (ENDS.has(opcode)) isCode = false
   }
-  return { offsets, starts: starts.slice(0, READS_MAX) }
+  return { code, offsets, starts: starts.slice(0, PLACES_MAX) }
 }
 
-/** Whole minutes in milliseconds fit, and so does a limit of more than four bytes, which {@link constantAt} gives as 0. */
-const fitsMilliseconds = (value: unknown): boolean =>
-  typeof value === 'number' && value % (1000 * MINUTE) === 0
+/** What is known of a value on the stack. */
+interface Value {
+  /** The value itself if it is fixed, and otherwise a number that it was multiplied by, or a duration that was added to it. */
+  readonly number: number
+  readonly isFixed?: boolean | undefined
+  readonly isTime?: boolean | undefined
+  /** Whether the value comes from the place that is being followed. */
+  readonly isFollowed?: boolean | undefined
+}
 
-/** What is known of the values on the stack: a constant, the time, or nothing. */
-type Stack = (number | 'time' | undefined)[]
+const UNKNOWN: Value = { number: 1 }
+const TIME: Value = { number: 1, isTime: true }
 
-/** Applies an instruction that only moves values. Returns false for any other. */
-function move(stack: Stack, opcode: number, constant: number): boolean {
-  if (opcode >= PUSH0 && opcode <= PUSH32) stack.push(constant)
-  else if (opcode >= DUP1 && opcode < SWAP1) stack.push(stack.at(DUP1 - opcode - 1))
-  else if (opcode >= SWAP1 && opcode <= SWAP16)
-    stack.push(...stack.splice(SWAP1 - opcode - 1, 1, stack.pop()))
+const pop = (stack: Value[]): Value => stack.pop() ?? UNKNOWN
+
+const isMask = ({ number }: Value): boolean => number >= 2 ** 32 - 1
+
+function resultOf(opcode: number, a: Value, b: Value): Value {
+  const [isFixed, isFollowed] = [a.isFixed && b.isFixed, a.isFollowed || b.isFollowed]
+  const isTime = a.isTime || b.isTime
+  if (opcode === MUL) return isTime ? UNKNOWN : { number: a.number * b.number, isFixed, isFollowed }
+  if (opcode === ADD || opcode === SUB)
+    return { number: isSeconds(a.number) ? a.number : b.number, isTime, isFollowed }
+  // A mask converts the other value, or the target of a jump, to a smaller type.
+  return opcode === AND ? (isMask(a) ? b : a) : UNKNOWN
+}
+
+/** Applies an instruction to the stack. Returns false for one that jumps, ends or calls, and for a rare one. */
+function apply(stack: Value[], code: Uint8Array, at: number): boolean {
+  const opcode = code[at] ?? 0
+  if (opcode >= PUSH0 && opcode <= SWAP16) move(stack, opcode, constantAt(code, at))
   else if (opcode in WITHOUT_RESULT) stack.splice(-WITHOUT_RESULT[opcode]!)
-  else if (ONE_OPERAND.has(opcode)) stack.splice(-1, 1, undefined)
-  else if (NO_OPERAND.has(opcode)) stack.push(undefined)
-  else if (opcode === TIMESTAMP) stack.push('time')
-  else return opcode === JUMPDEST
+  else if (ONE_OPERAND.has(opcode)) stack.splice(-1, 1, UNKNOWN)
+  else if (NO_OPERAND.has(opcode)) stack.push(UNKNOWN)
+  else if (opcode === TIMESTAMP) stack.push(TIME)
+  else if (opcode === JUMPDEST || opcode === NOT) return true
+  else if (opcode === 0 || opcode > KECCAK256) return false
+  else stack.push(resultOf(opcode, pop(stack), pop(stack)))
   return true
 }
 
-/** Applies an instruction with two operands. Returns true if it calculates with the time. */
-function calculate(stack: Stack, opcode: number): boolean {
-  const operands = stack.splice(-2)
-  const hasTime = operands.includes('time')
-  // A mask converts the time, or the target of a jump, to a smaller type.
-  const masked = hasTime ? 'time' : operands.find((one) => one !== 0xff_ff_ff_ff)
-  stack.push(opcode === AND ? masked : undefined)
-  return hasTime && SAME_UNIT.has(opcode) && !operands.some(fitsMilliseconds)
-}
-
-/** Follows each path from an instruction, and tells whether the time is added to, or compared with, another value. */
-function isCalculatedWith(code: Uint8Array, from: number, start: number, steps: number): boolean {
-  const paths: [at: number, stack: Stack][] = [[from, Array.from<undefined>({ length: DEPTH })]]
-  for (let step = 0; step < steps && paths.length > 0; step++) {
-    const [at, stack] = paths.shift()!
-    const opcode = code[at] ?? 0
-    if (opcode === JUMP || opcode === JUMPI) {
-      const target = start + Number(stack.splice(JUMP - opcode - 1).at(-1))
-      if (!stack.includes('time')) continue
-      if (code[target] === JUMPDEST) paths.push([target, [...stack]])
-      if (opcode === JUMP) continue
-    } else if (!move(stack, opcode, constantAt(code, at))) {
-      if (opcode === 0 || opcode > KECCAK256) continue
-      if (calculate(stack, opcode)) return true
-    }
-    paths.push([at + lengthOf(opcode), stack])
+/** Applies a PUSH, a DUP or a SWAP. */
+function move(stack: Value[], opcode: number, number: number): void {
+  if (opcode <= PUSH32) stack.push({ number, isFixed: true })
+  else if (opcode < SWAP1) stack.push(stack.at(DUP1 - opcode - 1) ?? UNKNOWN)
+  else {
+    while (stack.length < opcode - SWAP1 + 2) stack.unshift(UNKNOWN)
+    const top = pop(stack)
+    stack.push(...stack.splice(SWAP1 - opcode - 1, 1, top))
   }
-  return false
 }
 
-/** Whether a number is whole days, or whole hours up to a week. Round numbers of milliseconds are neither. */
-function isHoursOrDays(constant: number): boolean {
-  if (constant % DAY === 0) return constant <= TEN_YEARS && constant % (1000 * HOUR) !== 0
-  return constant % HOUR === 0 && constant <= WEEK && constant % (1000 * MINUTE) !== 0
+/** The indexes of the instructions that load each fixed slot of the storage. */
+type Loads = ReadonlyMap<number, readonly number[]>
+
+function loadsOf({ code, offsets }: Program): Loads {
+  const loads = new Map<number, number[]>()
+  const stack: Value[] = []
+  for (const [index, at] of offsets.entries()) {
+    const { number, isFixed } = stack.at(-1) ?? UNKNOWN
+    if (code[at] === SLOAD && isFixed && loads.get(number)?.push(index) === undefined)
+      loads.set(number, [index])
+    if (!apply(stack, code, at)) stack.length = 0
+  }
+  return loads
 }
 
-const isMinutes = (constant: number): boolean => constant % MINUTE === 0 && constant < DAY / 2
+/** The state of one way through the code. */
+interface Path {
+  readonly at: number
+  /** The offset from which jumps count. */
+  readonly start: number
+  readonly stack: Value[]
+}
+
+/** The path that begins after an instruction, whose result is `value`. */
+function pathAfter({ code, offsets, starts }: Program, index: number, value: Value): Path {
+  const stack: Value[] = []
+  for (const at of offsets.slice(Math.max(index - LEAD, 0), index))
+    if (!apply(stack, code, at)) stack.length = 0
+  const at = offsets[index]!
+  apply(stack, code, at)
+  stack.splice(-1, 1, { ...value, isFollowed: true })
+  return { at: at + lengthOf(code[at]!), start: starts.findLast((one) => one <= at)!, stack }
+}
+
+/** The paths on which the followed value goes on after an instruction. */
+function pathsAfter(code: Uint8Array, { at, start, stack }: Path): readonly Path[] {
+  const opcode = code[at] ?? 0
+  const next = { at: at + lengthOf(opcode), start, stack }
+  if (opcode !== JUMP && opcode !== JUMPI) return apply(stack, code, at) ? [next] : []
+  const { number, isFixed } = pop(stack)
+  if (opcode === JUMPI) pop(stack)
+  if (!stack.some(({ isFollowed }) => isFollowed)) return []
+  const isKnown = isFixed === true && code[start + number] === JUMPDEST
+  const jumped = isKnown ? [{ at: start + number, start, stack: stack.slice(-2 * LEAD) }] : []
+  return opcode === JUMP ? jumped : [...jumped, next]
+}
+
+/** What the code does with the time that one instruction reads, or with one duration. */
+interface Fate {
+  readonly value: Value
+  /** The time is divided by a number of milliseconds, or the duration is multiplied by 1000. */
+  isConverted: boolean
+  /** The value is an operand of a calculation, whose other operand is not known to count milliseconds. */
+  isCalculated: boolean
+  /** A number of seconds that is the other operand of the time. */
+  seconds: number | undefined
+}
+
+const fitsTime = ({ number, isFixed, isTime }: Value): boolean =>
+  isTime === true || (isFixed === true && (number >= 2 ** 32 - 1 || isMilliseconds(number)))
+
+/** Whether the other operand of the time counts seconds. In a sum, so does any fixed number above 1 that is not whole thousands. */
+const meetsSeconds = (
+  opcode: number,
+  { number, isFixed = false, isTime = false }: Value,
+): boolean =>
+  !isTime && (isSeconds(number) || (opcode === ADD && isFixed && number > 1 && number % 1000 > 0))
+
+/** Notes an operation whose operands are `a` and `b`, one of which is the followed value. */
+function note(fate: Fate, opcode: number, a: Value, b: Value): void {
+  const other = a.isFollowed ? b : a
+  const isConversion = fate.value.isTime
+    ? opcode === DIV && a.isFollowed && b.number % 1000 === 0
+    : opcode === MUL && other.number === 1000
+  if (isConversion) fate.isConverted = true
+  if (!CALCULATIONS.has(opcode)) return
+  if (!fitsTime(other)) fate.isCalculated = true
+  const [time, operand] = a.isTime ? [a, b] : [b, a]
+  if (time.isTime && meetsSeconds(opcode, operand)) fate.seconds ??= operand.number
+}
+
+/** Follows the result of an instruction on the stack, and through fixed slots of the storage. */
+function fateOf(
+  program: Program & { readonly loads: Loads },
+  index: number,
+  value: Value,
+  stepsMax: number,
+): Fate {
+  const fate: Fate = { value, isConverted: false, isCalculated: false, seconds: undefined }
+  const paths = [pathAfter(program, index, value)]
+  const slots = new Set<number>()
+  let steps = 0
+  for (const path of paths) {
+    if ((steps += 1) > stepsMax) break
+    const opcode = program.code[path.at] ?? 0
+    const [a, b] = [path.stack.at(-1) ?? UNKNOWN, path.stack.at(-2) ?? UNKNOWN]
+    if (a.isFollowed || b.isFollowed) note(fate, opcode, a, b)
+    if (opcode === SSTORE && a.isFixed && b.isFollowed && !slots.has(a.number)) {
+      slots.add(a.number)
+      const loads = program.loads.get(a.number)?.slice(0, (stepsMax - steps) / LEAD / 2) ?? []
+      steps += loads.length * LEAD
+      paths.push(...loads.map((load) => pathAfter(program, load, b)))
+    }
+    paths.push(...pathsAfter(program.code, path))
+  }
+  return fate
+}
+
+/**
+ * Whether a duration shows a calculation with a time that could not be followed, such as one in a mapping. A round number such as
+ * 18000 is more often an amount.
+ */
+const isUsedAlone = ({ isCalculated, value: { number } }: Fate): boolean =>
+  isCalculated && (number % DAY === 0 || number % 1000 !== 0)
 
 /** What bytecode does with `block.timestamp`. */
 export interface TimeInCode {
-  /** Whether the code adds the time to another value, or compares it with one. */
+  /** Whether the code calculates with a time that it does not divide by 1000, or compares it with an unknown value. */
   readonly isCalculated: boolean
-  /** A duration such as 86400. Hours and days count anywhere in the code, and minutes only beside the time. */
+  /** A duration that the code probably takes for seconds although the time counts milliseconds, such as 86400. */
   readonly seconds: number | undefined
 }
 
-/** Returns `undefined` if the code does not read `block.timestamp`, or has 1000 beside it. */
+/**
+ * Returns `undefined` if the code does not read `block.timestamp`. Any duration counts where it meets the time. Whole hours count
+ * anywhere in the code, unless they are multiplied by 1000, each time is divided by 1000, or neither is calculated with.
+ */
 export function timeInCode(code: Uint8Array): TimeInCode | undefined {
   if (!code.includes(TIMESTAMP)) return undefined
   const { offsets, starts } = disassemble(code)
-  const reads: number[] = []
-  for (let i = 0; i < offsets.length && reads.length < READS_MAX; i++)
-    if (code[offsets[i]!] === TIMESTAMP) reads.push(i)
-  const constantsOf = (some: readonly number[]) => some.map((at) => constantAt(code, at))
-  const beside = constantsOf(
-    reads.flatMap((i) => offsets.slice(Math.max(i - NEAR, 0), i + NEAR + 1)),
+  const placesOf = (isWanted: (at: number) => boolean): number[] => [
+    ...offsets
+      .keys()
+      .filter((index) => isWanted(offsets[index]!))
+      .take(PLACES_MAX),
+  ]
+  const reads = placesOf((at) => code[at] === TIMESTAMP)
+  if (reads.length === 0) return undefined
+  const program = { code, offsets, starts, loads: loadsOf({ code, offsets, starts }) }
+  const numbers = placesOf((at) => {
+    const number = constantAt(code, at)
+    return isSeconds(number) && number <= TEN_YEARS
+  })
+  const steps = Math.min(STEPS_MAX.one, STEPS_MAX.all / (reads.length + numbers.length))
+  const times = reads.map((index) => fateOf(program, index, TIME, steps))
+  const durations = numbers.map((index) =>
+    fateOf(program, index, { number: constantAt(code, offsets[index]!), isFixed: true }, steps),
   )
-  if (reads.length === 0 || beside.includes(1000)) return undefined
-  const durations = new Set([
-    ...constantsOf(offsets).filter(isHoursOrDays),
-    ...beside.filter(isMinutes),
-  ])
-  return {
-    isCalculated: reads.some((i) => {
-      // The other operand can be a constant that comes first.
-      const at = offsets[i > 0 && lengthOf(code[offsets[i - 1]!]!) > 1 ? i - 1 : i]!
-      const start = starts.findLast((one) => one <= at)!
-      return isCalculatedWith(
-        code,
-        at,
-        start,
-        Math.min(STEPS_MAX.one, STEPS_MAX.all / reads.length),
-      )
-    }),
-    seconds: durations
-      .values()
-      .find((one) => one > 0 && starts.every((start) => code[start + one] !== JUMPDEST)),
-  }
+  const isHours = ({ number }: Value): boolean =>
+    number % HOUR === 0 && starts.every((start) => code[start + number] !== JUMPDEST)
+  const rawTimes = times.filter(({ isConverted }) => !isConverted)
+  const isCalculated = rawTimes.some((time) => time.isCalculated)
+  const hours = durations
+    .filter(({ value, isConverted }) => isHours(value) && !isConverted)
+    .find((duration) => rawTimes.length > 0 && (isCalculated || isUsedAlone(duration)))
+  const met = [...times, ...durations].find(({ seconds }) => seconds !== undefined)
+  return { isCalculated, seconds: met?.seconds ?? hours?.value.number }
 }
