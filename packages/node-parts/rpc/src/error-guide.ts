@@ -175,10 +175,11 @@ export const rpcErrorGuide: Readonly<Record<RpcErrorCode, ErrorGuide>> = {
   },
   RPC_TIME_UNIT: {
     cause:
-      'A new contract calculates with `block.timestamp` and has a duration in seconds, such as `1 days`. Blocks count milliseconds in a group without the extension `ethereum`.',
-    evidence: 'Error -100005 for a deployment in a group with `safe_rules`. It names the number.',
+      'The code of a new contract uses `block.timestamp` with a number that looks like seconds, such as `1 days`. Blocks count milliseconds in a group without the extension `ethereum`.',
+    evidence:
+      'Error -100005 for a deployment in a group with `safe_rules`, and `Deployment refused` in the log of the node. Both name the number and a command.',
     remedy:
-      'Use `block.timestamp / 1000`. If the contract is correct, give its transaction the `extraData` `block.timestamp counts milliseconds`. The consoles and the SDK of bcos-ts do that for a contract whose file has this comment.',
+      'Multiply each duration by 1000. If the contract is correct, the owner admits it with the command `grantUserTableManager milliseconds:HASH ACCOUNT` of the message, in the official console with `-pem owner.pem`. The consoles and the SDK of bcos-ts need no admission for a file with the line `// block.timestamp counts milliseconds`.',
   },
   RPC_NOT_FORWARDED: {
     cause:

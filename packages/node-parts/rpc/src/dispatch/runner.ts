@@ -1,4 +1,5 @@
 import {
+  createThrottle,
   InvariantViolation,
   isBcosError,
   type Logger,
@@ -18,6 +19,8 @@ import { DIALECTS } from './dialects.ts'
 const BATCH_ANSWER_MAX = 104_857_600
 /** Matches the methods that search logs. Their number is limited: a search pauses while it collects its large answer, so many could run at once. */
 const SEARCH = /^eth_get(?:Logs|FilterLogs|FilterChanges)$/
+/** The shortest time between two refused deployments in the log. */
+const REFUSAL_LOG_MS = 1000
 
 /** Calls the method of a request. */
 export type Run<TRequest> = (request: TRequest) => JsonValue | Promise<JsonValue>
@@ -27,6 +30,7 @@ export class Runner {
   readonly #turns: Turns
   readonly #budget: AnswerBudget
   readonly #log: Logger
+  readonly #mayLogRefusal = createThrottle(REFUSAL_LOG_MS)
   readonly #unfinished = new SharedLimit(BATCH_ANSWER_MAX)
 
   constructor(turns: Turns, budget: AnswerBudget, log: Logger) {
@@ -114,6 +118,9 @@ export class Runner {
     if (!(failure instanceof RpcError)) {
       const level = isBcosError(failure) ? 'debug' : 'error'
       this.#log.log(level, 'Method failed', { method, reason: messageOf(failure) })
+    } else if (failure.code === 'RPC_TIME_UNIT' && this.#mayLogRefusal()) {
+      // The official console does not show the text of an error, which names the way on.
+      this.#log.warn('Deployment refused', { code: failure.code, reason: failure.message })
     }
     return DIALECTS[dialect].failure(id, error)
   }

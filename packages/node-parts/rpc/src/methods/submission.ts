@@ -43,7 +43,7 @@ export const OF_2X: SubmissionKind = {
     const transaction = decoded ?? decodeAnyTransaction(rawOf(request), call.suite)
     assertSigned(transaction, call)
     if (transaction.isCreation)
-      assertTimeUnitsFit(transaction, groupOf(call, request.groupId).chain)
+      assertTimeUnitsFit(transaction, groupOf(call, request.groupId), call)
     return transaction
   },
   settle: ({ call, onOutcome }, transaction, result) => {

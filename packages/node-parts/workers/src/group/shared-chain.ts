@@ -223,6 +223,9 @@ export class SharedChain implements BlockStore, Startable {
     return this.#upTo().systemConfig(key)
   }
 
+  /** The rows of a key after the last block, also removed ones. */
+  readonly rowsOfKey: TableStorage['select'] = (table, key) => this.#storage.select(table, key)
+
   codeOf(address: Address): Uint8Array {
     return this.#upTo().codeOf(address)
   }

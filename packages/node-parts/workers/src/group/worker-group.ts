@@ -169,6 +169,8 @@ export class WorkerGroup implements Group {
   readonly locateLogs: GroupThread['locateLogs'] = (pattern, from, to) =>
     this.#named(this.#thread.call('locateLogs', pattern, from, to))
 
+  readonly rowsOfKey: SharedChain['rowsOfKey'] = (table, key) => this.chain.rowsOfKey(table, key)
+
   role(): NodeRole {
     const self = this.#init.node.nodeId
     const { sealers, observers } = this.chain.membership()
