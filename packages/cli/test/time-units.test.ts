@@ -1,12 +1,13 @@
 // @module-tag system
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { globSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { systemClock } from '@bcos-ts/common'
+import { concatBytes, messageOf, systemClock } from '@bcos-ts/common/internal'
 import { standardSuite } from '@bcos-ts/crypto'
 import { startDevChain } from '@bcos-ts/dev-chain'
 import { bcosTs } from '@bcos-ts/fixtures/cli/run'
-import { type DevNode, startDevNode } from '@bcos-ts/node'
+import { type DevNode, savePeers, startDevNode, startNode } from '@bcos-ts/node'
+import { encodeAbi } from '@bcos-ts/protocol/abi'
 import {
   artifactCode,
   Client,
@@ -16,13 +17,14 @@ import {
   httpTransport,
   readArtifact,
 } from '@bcos-ts/sdk'
-import { afterAll, beforeAll, expect, it } from 'vitest'
+import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest'
 
 const folder = mkdtempSync(join(tmpdir(), 'bcos-ts-'))
 const SOURCES = {
   Lock: 'contract Lock { uint public opensAt = block.timestamp + 1 hours; }',
   Until: `contract Until { uint opensAt; constructor(uint at) { opensAt = at; }
     function isOpen() public view returns (bool) { return block.timestamp >= opensAt; } }`,
+  Term: `contract Term { uint public endsAt; constructor(uint start) { endsAt = block.timestamp + 3600 + start; } }`,
   Divided: `// block.timestamp counts milliseconds
     contract Divided { uint public opensAt = block.timestamp / 1000 + 1 hours; }`,
 }
@@ -103,6 +105,57 @@ it('the node refuses a time unit to a client that checks nothing, as the officia
   await expect(send(plain, 'Divided')).resolves.toMatchObject({ status: 0 })
   await expect(send(ethereum, 'Lock')).resolves.toMatchObject({ status: 0 })
 })
+
+it.each([0, 1])(
+  'the owner admits a refused contract with the command of the refusal, with %i group threads',
+  async (groupThreadsMax) => {
+    const nodes = join(folder, `nodes${groupThreadsMax}`)
+    await bcosTs([
+      'build-chain',
+      '-l',
+      '127.0.0.1:1',
+      '-R',
+      '--listen-ip',
+      '127.0.0.1',
+      '-o',
+      nodes,
+    ])
+    const home = join(nodes, '127.0.0.1', 'node0')
+    const config = join(home, 'config.ini')
+    savePeers(config, [])
+    const ports = { http: 0, channel: 0, p2p: 0 }
+    const node = await startNode(config, { ports, cores: 1, groupThreadsMax })
+    onTestFinished(() => node.stop())
+    const url = `http://127.0.0.1:${node.ports.http}`
+    const client = new Client({ transport: httpTransport({ url }) })
+    const send = (name: string, argument: number) =>
+      client.send(generateAccount(standardSuite), {
+        data: concatBytes(
+          artifactCode(artifactOf(name)),
+          encodeAbi(['uint256'], [BigInt(argument)]),
+        ),
+      })
+    const places = ['--accounts', join(folder, 'accounts'), '--state', join(folder, 'state')]
+    const type = (command: string, ...options: string[]) =>
+      bcosTs(['console', '--url', url, ...places, ...options, '-c', command])
+    const asOwner = ['--account', join(nodes, 'owner.pem')]
+
+    const refusal = await send('Term', 1).then(() => '', messageOf)
+    const [, command = ''] =
+      /-pem owner\.pem.*(grantUserTableManager \S+ 0x\w{40})/.exec(refusal) ?? []
+    expect(command).toContain('milliseconds:')
+    const log = () => globSync(join(home, 'log', '*')).map((file) => readFileSync(file, 'utf8'))
+    await expect.poll(() => log().join(''), { timeout: 10_000 }).toContain(command)
+
+    expect(await type(command)).toMatchObject({ exitCode: 1 })
+    await expect(send('Term', 1)).rejects.toThrow(/looks like seconds/)
+    expect(await type(command, ...asOwner)).toMatchObject({ exitCode: 0 })
+    await expect(send('Term', 2)).resolves.toMatchObject({ status: 0 })
+    await expect(send('Lock', 2)).rejects.toThrow(/looks like seconds/)
+    await type(command.replace('grant', 'revoke'), ...asOwner)
+    await expect(send('Term', 2)).rejects.toThrow(/looks like seconds/)
+  },
+)
 
 it.each(['deploy @.sol', 'deploy @.json', 'deployByCNS @.sol 1'])(
   'the console does the same: %s',

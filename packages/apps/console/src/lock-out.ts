@@ -3,6 +3,7 @@
  * @module
  */
 import { bareHex } from '@bcos-ts/common/internal'
+import { ADMISSION_PREFIX } from '@bcos-ts/protocol/internal/abi'
 import {
   ContractLifeCycle,
   Governance,
@@ -91,12 +92,13 @@ export async function riskOfMember(
   return `${unknown(account)}. The committee could decide no further vote without it, not even its removal`
 }
 
-/** The warning before a grant for a missing table, whose later creator would not be on the list. */
+/** The warning before a grant for a missing table, whose later creator would not be on the list. An admission of code names no table. */
 export async function riskOfEarlyGrant(
   { client, account }: NativeUser,
   table: string,
 ): Promise<string | undefined> {
   if (
+    table.startsWith(ADMISSION_PREFIX) ||
     !(await hasTableOwners(client)) ||
     (await new Tables(client, account).desc(table)) !== undefined
   )
