@@ -20,7 +20,9 @@ const SAFE_MATH = `library L {
 describe.each([
   ['0.4.25', 'plain'],
   ['^0.8.0', 'optimised'],
-])('Solidity %s, %s', (version, mode) => describeCode(version, mode))
+])('Solidity %s, %s', (version, mode) => {
+  describeCode(version, mode)
+})
 
 describe('further compilers', { tags: 'long' }, () => {
   describe.each([
@@ -30,7 +32,9 @@ describe('further compilers', { tags: 'long' }, () => {
     ['0.6.10', 'optimised'],
     ['^0.8.0', 'plain'],
     ['^0.8.0', 'through IR'],
-  ])('Solidity %s, %s', (version, mode) => describeCode(version, mode))
+  ])('Solidity %s, %s', (version, mode) => {
+    describeCode(version, mode)
+  })
 })
 
 function describeCode(version: string, mode: string): void {
