@@ -3,7 +3,6 @@
  * @module
  */
 import { bareHex } from '@bcos-ts/common/internal'
-import { ADMISSION_PREFIX } from '@bcos-ts/protocol/internal/abi'
 import {
   ContractLifeCycle,
   Governance,
@@ -92,13 +91,13 @@ export async function riskOfMember(
   return `${unknown(account)}. The committee could decide no further vote without it, not even its removal`
 }
 
-/** The warning before a grant for a missing table, whose later creator would not be on the list. An admission of code names no table. */
+/** The warning before a grant for a missing table, whose later creator would not be on the list. A name with a colon is that of no table, but of admitted code or of a name of CNS. */
 export async function riskOfEarlyGrant(
   { client, account }: NativeUser,
   table: string,
 ): Promise<string | undefined> {
   if (
-    table.startsWith(ADMISSION_PREFIX) ||
+    table.includes(':') ||
     !(await hasTableOwners(client)) ||
     (await new Tables(client, account).desc(table)) !== undefined
   )

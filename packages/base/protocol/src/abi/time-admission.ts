@@ -6,7 +6,7 @@ import type { CryptoSuite } from '@bcos-ts/common/crypto'
 import { bytesToText, toHex } from '@bcos-ts/common/internal'
 
 /** No table can have a name with a colon, so a grant on such a name changes no right. */
-export const ADMISSION_PREFIX = 'milliseconds:'
+const ADMISSION_PREFIX = 'milliseconds:'
 const HASH_BYTES = 16
 /** Keys of the metadata with which Solidity ends the code of a contract, as CBOR writes `bzzr0`, `bzzr1` and `solc`. */
 const METADATA_KEYS = ['ebzzr', 'dsolcC']

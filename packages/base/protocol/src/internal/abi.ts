@@ -43,7 +43,7 @@ export {
   encodeDescription,
   isDescription,
 } from '../abi/description.ts'
-export { ADMISSION_PREFIX, admissionNameOf } from '../abi/time-admission.ts'
+export { admissionNameOf } from '../abi/time-admission.ts'
 export { MILLISECONDS_MARK, timeInCode } from '../abi/time-in-code.ts'
 export { TOKEN_ABIS } from '../abi/tokens.ts'
 export { argumentsOf } from '../abi/event-arguments.ts'
