@@ -3,7 +3,7 @@
  * @module
  */
 import type { SuiteName } from '@bcos-ts/crypto'
-import { OPENZEPPELIN } from './compilers.ts'
+import { GUARDED_PROXY, OPENZEPPELIN } from './compilers.ts'
 
 /** Errors that the IR pipeline does not have, such as "Stack too deep". */
 export const ADVISES_IR: RegExp = /compiling with `--via-ir`/
@@ -20,7 +20,7 @@ const IN_OPENZEPPELIN = /@openzeppelin\/contracts\/\S+\.sol:\d/
 /** The head of an OpenZeppelin file names the release that has last changed it. */
 const RELEASE = /^\/\/ OpenZeppelin Contracts \(last updated v(\d+\.\d+\.\d+)/m
 const INCLUDED = OPENZEPPELIN.istanbul.version
-const NEWER_OPENZEPPELIN = `Your own copy of @openzeppelin/contracts replaces the included release ${INCLUDED}, and is newer. Later releases need instructions after Istanbul even for their tokens. Run "npm install @openzeppelin/contracts@${INCLUDED}", or remove your copy, such as with "npm uninstall @openzeppelin/contracts".`
+const NEWER_OPENZEPPELIN = `Your own copy of @openzeppelin/contracts replaces the included release ${INCLUDED}, and is newer. Later releases need instructions after Istanbul even for their tokens. Remove your copy, such as with "npm uninstall @openzeppelin/contracts". "npm install @openzeppelin/contracts@${INCLUDED}" compiles too, but its proxies can be deployed without their initialisation.`
 const OR_ETHEREUM =
   'Only for a group with the extension ethereum, keep it and use "bcos-ts compile --ethereum", which gives no code for national chains.'
 
@@ -44,12 +44,13 @@ export function withOwnAdvice(reason: string, { sources, suite, hasEthereum }: T
   const isOfLibrary = text
     .split(/^(?=\w+Error: )/m)
     .some((error) => NEWER_EVM.test(error) && IN_OPENZEPPELIN.test(error))
-  if (isOfLibrary && sources.values().some(isOfNewerOpenZeppelin))
+  if (isOfLibrary && sources.entries().some(isOfNewerOpenZeppelin))
     return `${text}\n${NEWER_OPENZEPPELIN}${suite === 'guomi' ? '' : ` ${OR_ETHEREUM}`}`
   return `${text}\n${suite === 'guomi' ? ONLY_ISTANBUL : NEEDS_ETHEREUM}`
 }
 
-function isOfNewerOpenZeppelin(source: string): boolean {
+function isOfNewerOpenZeppelin([unit, source]: readonly [string, string]): boolean {
+  if (unit === GUARDED_PROXY) return false
   const [, release = INCLUDED] = RELEASE.exec(source) ?? []
   return release.localeCompare(INCLUDED, 'en', { numeric: true }) > 0
 }

@@ -34,3 +34,9 @@ export const OPENZEPPELIN: Readonly<Record<'istanbul' | 'ethereum', CompilerPack
   istanbul: { version: '5.4.0', packageName: 'openzeppelin-istanbul' },
   ethereum: { version: '5.7.0', packageName: '@openzeppelin/contracts' },
 }
+
+/**
+ * The file that every group gets from the newer release, because the older proxy accepts a deployment without its initialisation. It
+ * needs no instruction after Istanbul, and `TransparentUpgradeableProxy` inherits from it.
+ */
+export const GUARDED_PROXY = '@openzeppelin/contracts/proxy/ERC1967/ERC1967Proxy.sol'

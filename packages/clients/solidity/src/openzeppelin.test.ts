@@ -56,11 +56,16 @@ it('advises the included release when a newer installed one has replaced it', as
   }
   const token = await requestWith('token/ERC721/ERC721')
   expect(() => compileContract(token)).toThrow(
-    /replaces the included release 5\.4\.0.*npm install @openzeppelin\/contracts@5\.4\.0.*npm uninstall/,
+    /replaces the included release 5\.4\.0.*npm uninstall.*npm install @openzeppelin\/contracts@5\.4\.0/,
   )
   const body = 'function f() public { assembly { mcopy(0, 32, 32) } }'
   const own = await requestWith('token/ERC20/ERC20', body)
   expect(() => compileContract(own)).toThrow('This source needs a group with the extension')
+})
+
+it('does not take the included proxy for an installed release', async () => {
+  const request = await requestFor(['proxy/ERC1967/ERC1967Proxy', 'utils/Bytes'])
+  expect(() => compileContract(request)).toThrow('This source needs a group with the extension')
 })
 
 it('names the cause when the release does not fit, and never mixes it with another', async () => {

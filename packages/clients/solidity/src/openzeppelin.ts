@@ -4,7 +4,7 @@
  */
 import { readFile } from 'node:fs/promises'
 import { createRequire } from 'node:module'
-import { OPENZEPPELIN } from './compilers.ts'
+import { GUARDED_PROXY, OPENZEPPELIN } from './compilers.ts'
 import type { SourceFile } from './sources.ts'
 
 const UNIT = /^@openzeppelin\/contracts\/((?:[\w-]+\/)*[\w-]+\.sol)$/
@@ -16,7 +16,8 @@ export async function openZeppelinSource(
 ): Promise<SourceFile | undefined> {
   const [, name] = UNIT.exec(unit) ?? []
   if (name === undefined) return undefined
-  const { packageName } = OPENZEPPELIN[hasEthereum ? 'ethereum' : 'istanbul']
+  const { packageName } =
+    OPENZEPPELIN[hasEthereum || unit === GUARDED_PROXY ? 'ethereum' : 'istanbul']
   try {
     const path = createRequire(import.meta.url).resolve(`${packageName}/${name}`)
     return { path, text: await readFile(path, 'utf8') }

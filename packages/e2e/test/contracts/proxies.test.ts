@@ -82,11 +82,23 @@ describe.each([
     expect(await lots.read('value')).toBe(11n)
   })
 
-  it('lets anybody take a proxy that was deployed without its initialiser', async () => {
-    const { stranger, deploy, at, one } = await start()
-    const { address0x } = await deploy('ERC1967Proxy', one.address0x, '0x')
-    await at('One', address0x, stranger).send('initialize', stranger.address0x)
-    expect(await at('One', address0x).read('value')).toBe(1n)
+  it('deploys no proxy without its initialisation, and names the way on', async () => {
+    const { account, deploy, one } = await start()
+    const refusal = {
+      code: 'SDK_TRANSACTION_FAILED',
+      contractError: { name: 'ERC1967ProxyUninitialized' },
+      message: expect.stringContaining('the encoded call of the initialiser'),
+    }
+    await expect(deploy('ERC1967Proxy', one.address0x, '0x')).rejects.toMatchObject(refusal)
+    await expect(
+      deploy('TransparentUpgradeableProxy', one.address0x, account.address0x, '0x'),
+    ).rejects.toMatchObject(refusal)
+  })
+
+  it('deploys the proxy of a contract without an initialiser with the call of a view', async () => {
+    const { deploy, at, one } = await start()
+    const { address0x } = await deploy('ERC1967Proxy', one.address0x, await one.encode('value'))
+    expect(await at('One', address0x).read('value')).toBe(0n)
   })
 
   it('upgrades a transparent proxy and a beacon', async () => {

@@ -7,6 +7,8 @@ const WORD = 32
 const SELECTOR = 4
 /** Matches the addresses of native contracts (protocol/native-contracts §1). */
 const NATIVE_ADDRESS = /^0{36}[0-9a-f]{4}$/
+const INITIALISE =
+  'anybody could take this proxy. Give its constructor the encoded call of the initialiser as the last argument'
 
 /**
  * The result code of a native contract: the low 32 bits of the first word of its output, signed (protocol/sdks §12). `null`
@@ -24,8 +26,10 @@ export function reasonOf(
   abi: AnyAbi = [],
 ): FailureReason {
   const contractError = decodeContractError(abi, output, suite)
-  if (contractError !== undefined)
-    return { reason: contractError.text, nativeCode: null, contractError, output }
+  if (contractError !== undefined) {
+    const advice = contractError.name === 'ERC1967ProxyUninitialized' && { advice: INITIALISE }
+    return { reason: contractError.text, nativeCode: null, contractError, output, ...advice }
+  }
   const isNative = to !== undefined && NATIVE_ADDRESS.test(bareHex(to))
   const nativeCode = isNative && output.length === WORD ? codeOf(output) : null
   return { reason: `${statusMessage(status)}${unknownError(status, output)}`, nativeCode, output }
