@@ -18,6 +18,8 @@ export interface CertificateSet {
   readonly tokenKey?: EcKeyPair | undefined
   readonly certificate: string
   readonly ca: string
+  /** For RSA certificates of SDKs: the authorities of the chain's other agencies, if the node has them. */
+  readonly otherAgencies?: string
   /** The second key and certificate on chains with national cryptography. */
   readonly encryptionKey?: string
   readonly encryptionCertificate?: string
@@ -47,6 +49,9 @@ export function readNodeFiles(configFile: string): NodeFiles {
   return { folder, config, node, channel: readChannelSet(certificates, chain) ?? node }
 }
 
+/** The file beside an agency's RSA authority that has those of the chain's other agencies. */
+export const OTHER_AGENCIES_FILE = 'agencies.crt'
+
 const OPENSSL_FILES = { key: 'node.key', certificate: 'node.crt', authority: 'ca.crt' }
 
 /** Reads the key and certificates for SDKs. Returns `undefined` when SDKs see the certificates of P2P. */
@@ -55,8 +60,16 @@ function readChannelSet(
   { isGuomi, isGuomiChannel, isRsaChannel }: NodeConfig['chain'],
 ): CertificateSet | undefined {
   if (isGuomi && isGuomiChannel) return undefined
-  if (isRsaChannel) return readSet(join(folder, 'channel_cert'), OPENSSL_FILES)
+  if (isRsaChannel) return readRsaSet(join(folder, 'channel_cert'))
   return isGuomi ? readSet(join(folder, 'origin_cert'), OPENSSL_FILES) : undefined
+}
+
+function readRsaSet(folder: string): CertificateSet {
+  const others = join(folder, OTHER_AGENCIES_FILE)
+  return {
+    ...readSet(folder, OPENSSL_FILES),
+    ...(existsSync(others) && { otherAgencies: readPem(others) }),
+  }
 }
 
 function readSecondPair(

@@ -240,8 +240,10 @@ function createServers(
     {
       ...config.rpc.channel,
       ...files.channel,
-      // RSA certificates of SDKs do not name an agency (protocol/channel §5).
-      isAgencyChecked: config.certificates.checkIssuer && !config.chain.isRsaChannel,
+      // Without other agencies, `ca.crt` alone decides on RSA certificates, as on a C++ node (protocol/channel §5).
+      isAgencyChecked:
+        config.certificates.checkIssuer &&
+        (!config.chain.isRsaChannel || files.channel.otherAgencies !== undefined),
     },
     { logger },
   )

@@ -1,5 +1,5 @@
 import { type Clock, isBcosError, recordOf, utf8 } from '@bcos-ts/common/internal'
-import { certificatesFromPem } from '@bcos-ts/crypto/certificate'
+import { certificatesFromPem, certificatesToPem } from '@bcos-ts/crypto/certificate'
 import { ChannelType } from '@bcos-ts/protocol/channel'
 import type { LinkTarget } from '@bcos-ts/protocol/internal/ports'
 import type { Credentials } from '@bcos-ts/secure-link/internal'
@@ -33,7 +33,7 @@ export async function examineSdk(
     if (!isBcosError(error, 'CLI_FILE_UNREADABLE')) throw error
     return [wrong('sdk: files', error.message, SDK_FOLDER)]
   }
-  const findings = checkCertificates('sdk', files, clock)
+  const findings = checkCertificates('sdk', withOwnAuthority(files), clock)
   if (findings.some(({ state }) => state === 'wrong')) return findings
   const attempt = await attemptTls(target, files)
   if (attempt.type === 'failed') return [...findings, ...unreachable(attempt, files)]
@@ -50,6 +50,21 @@ export async function examineSdk(
   }
 }
 
+/** The set without the authorities of other agencies, whose expiry does not concern a connection to the SDK's own nodes. */
+function withOwnAuthority(files: Credentials): Credentials {
+  try {
+    const [{ issuer }] = certificatesFromPem(files.certificate)
+    const roots = certificatesFromPem(files.ca).filter((one) =>
+      [one.subject, one.issuer].every(({ oneLine }) => oneLine === issuer.oneLine),
+    )
+    return roots.length === 0 ? files : { ...files, ca: certificatesToPem(...roots) }
+  } catch (error) {
+    // `checkCertificates` reports damaged files.
+    if (!isBcosError(error)) throw error
+    return files
+  }
+}
+
 function unreachable(
   { stage, reason, shown }: TlsAttempt & { readonly type: 'failed' },
   files: Credentials,
@@ -63,9 +78,22 @@ function unreachable(
   if (shown === undefined || shown.chain.length === 0) {
     return [connected, wrong('TLS', reason, OTHER_PORT)]
   }
-  if (shown.distrust !== undefined) return [connected, checkTrust(shown)]
-  return [connected, checkTrust(shown), refused(compareAgencies(shown, files), reason)]
+  const agency = compareAgencies(shown, files)
+  if (shown.distrust === undefined) return [connected, checkTrust(shown), refused(agency, reason)]
+  // Each agency has its own RSA authority, so an unknown one may still belong to this chain.
+  if (agency === undefined || shown.chain[0]?.key.kind === 'ec')
+    return [connected, checkTrust(shown)]
+  return [
+    connected,
+    wrong('agency', `this SDK lacks the authority of the node: ${agency}`, OTHER_AGENCY),
+  ]
 }
+
+const OTHER_AGENCY = [
+  'Use the folder sdk or sdk-AGENCY of the chain and agency of the node; "bcos-ts cert issue sdk --from nodes --agency NAME -o FOLDER" makes one.',
+  'Or admit all agencies of the chain: set check_cert_issuer=false in [network_security] of the node, and restart it.',
+  'If RSA certificates still fail then, run "bcos-ts cert renew FOLDER --from nodes" for the folders of this SDK and of the node, and restart both.',
+].join(' ')
 
 const OTHER_PORT =
   'Check that the port is channel_listen_port, and that ca.crt and sdk.crt were made with the node. rsa_crypto_channel decides which certificates it wants.'
@@ -86,14 +114,13 @@ function checkTrust({ chain, distrust }: PeerCertificates): Finding {
   )
 }
 
-/** The two agencies, if they differ and the node may check them (protocol/channel §5). */
+/** The two agencies, if they differ (protocol/channel §5). */
 function compareAgencies(
   { chain: [node] }: PeerCertificates,
   { certificate }: Credentials,
 ): string | undefined {
   if (node === undefined) return undefined
   const [sdk] = certificatesFromPem(certificate)
-  if (sdk.basicConstraints === undefined) return undefined
   if (sdk.issuer.oneLine === node.issuer.oneLine) return undefined
   return `this SDK is of ${sdk.issuer.oneLine}, the node of ${node.issuer.oneLine}`
 }
@@ -132,11 +159,7 @@ function refused(agency: string | undefined, reason: string): Finding {
       'See the log of the node: "Handshake failed" or "Client disconnected".',
     )
   }
-  return wrong(
-    'agency',
-    `the node closes the connection: ${agency}`,
-    'Use the sdk folder of the agency of the node, or set check_cert_issuer=false in [network_security] of the node.',
-  )
+  return wrong('agency', `the node closes the connection: ${agency}`, OTHER_AGENCY)
 }
 
 const REFUSALS: Readonly<Record<number, readonly [detail: string, remedy: string]>> = {

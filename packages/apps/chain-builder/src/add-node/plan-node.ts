@@ -9,8 +9,10 @@ import { dirname, join } from 'node:path'
 import { parseNodeConfig } from '@bcos-ts/node/internal'
 import { readBytes, unwritable, UsageError } from '@bcos-ts/shell/internal'
 import { COMPOSE_FILE, composeText, serviceText } from '../build-chain/containers.ts'
+import { readCertificates } from '../build-chain/given-authority.ts'
 import { parseAddress, type Ports } from '../build-chain/host-list.ts'
 import { issueFiles } from '../build-chain/issue-files.ts'
+import { furtherSdkFolder } from '../build-chain/node-files.ts'
 import { endpointText } from '../build-chain/node-ini.ts'
 import { ownerFileOf } from '../build-chain/owner.ts'
 import { dataFile, type PlannedFile, programFile, within } from '../build-chain/planned-file.ts'
@@ -59,6 +61,8 @@ export interface NewNode {
    * SDKs.
    */
   readonly hostFiles?: readonly PlannedFile[]
+  /** If the node is the first of its agency on a host of another one: the agency's folder for SDKs, relative to that of the chain. */
+  readonly sdk?: { readonly folder: string; readonly files: readonly PlannedFile[] } | undefined
   /** Sentences for the operator on how the new node differs from the node whose settings it copied. */
   readonly notes?: readonly string[]
   /** What an operator must do before the node can start and join. */
@@ -105,6 +109,7 @@ export async function planNode(request: NewNodeRequest): Promise<NewNode> {
       ...groups,
     ],
     ...(isNewHost && { hostFiles: await hostFilesOf(draft, request) }),
+    sdk: await furtherSdkOf(draft, { ...request, agency: issued.agency }),
     notes: draft.notes,
     steps: draft.steps,
   }
@@ -118,6 +123,7 @@ export async function writeNode(node: NewNode, chain: string): Promise<void> {
     return writeChain({ files }, join(chain, host))
   }
   await writeChain(node, join(chain, node.folder))
+  if (node.sdk !== undefined) await writeChain(node.sdk, join(chain, node.sdk.folder))
   const compose = join(chain, host, COMPOSE_FILE)
   if (!existsSync(compose)) return
   await appendFile(compose, serviceText(name)).catch(unwritable(compose))
@@ -199,6 +205,24 @@ async function hostFilesOf(draft: Draft, request: NewNodeRequest): Promise<reado
     ? []
     : await startersOf(dirname(model.folder), { nodeId, folders: [name] }, request)
   return [...starters, ...hostScripts(), ...within('sdk', sdk.files)]
+}
+
+/** Plans certificates for the SDKs of the new node's agency, if the host has only those of other agencies. */
+async function furtherSdkOf(
+  { host, notes }: Draft,
+  { chain, agency, days }: NewNodeRequest & { readonly agency: string },
+): Promise<NewNode['sdk']> {
+  const [first, folder] = [
+    join(chain, host, 'sdk', 'sdk.crt'),
+    `${host}/${furtherSdkFolder(agency)}`,
+  ]
+  if (!existsSync(first) || existsSync(join(chain, folder))) return undefined
+  const [{ issuer }] = await readCertificates(first)
+  const owner = issuer.commonName ?? agency
+  if (owner === agency || !existsSync(join(chain, 'cert', owner))) return undefined
+  notes.push(`The SDKs of ${agency} have their certificates in ${folder}.`)
+  const { files } = await issueFiles({ role: 'sdk', name: 'sdk', from: chain, agency, days })
+  return { folder, files }
 }
 
 async function scriptsIn(folder: string): Promise<readonly PlannedFile[]> {

@@ -2,7 +2,7 @@ import type { ChannelSet, Credentials, GuomiPair } from './node-files.ts'
 import type { ChainSettings } from './options.ts'
 import {
   type ChannelAuthority,
-  createChannelCa,
+  createChannelCas,
   createPki,
   issueChannelIdentity,
   issueIdentity,
@@ -24,18 +24,11 @@ export async function makeAuthorities(
   settings: ChainSettings,
 ): Promise<Authorities> {
   const names = [...new Set(places.map(({ agency }) => agency))]
-  const channel = settings.isRsaChannel
-    ? await Promise.all(
-        names.map(async (name): Promise<[string, ChannelAuthority]> => [
-          name,
-          await createChannelCa(name, settings),
-        ]),
-      )
-    : []
+  const channel = await createChannelCas(settings.isRsaChannel ? names : [], settings)
   return {
     standard: createPki('secp256k1', names, settings),
     guomi: settings.isGuomi ? createPki('sm2', names, settings) : undefined,
-    channel: new Map(channel),
+    channel,
   }
 }
 

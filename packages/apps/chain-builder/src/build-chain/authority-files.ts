@@ -1,4 +1,5 @@
 import { certificatesToPem } from '@bcos-ts/crypto/certificate'
+import { OTHER_AGENCIES_FILE } from '@bcos-ts/node/internal'
 import { certCnf, gmcertCnf, sm2Parameters } from './openssl-files.ts'
 import type { ChannelAuthority, KeyedAuthority, Pki } from './pki.ts'
 import { dataFile, type PlannedFile, secretFile, within } from './planned-file.ts'
@@ -49,7 +50,25 @@ export function channelAuthorityFiles(
   return within(`cert/${agencyName}/channel`, [
     dataFile('ca.crt', certificatesToPem(authority.certificate)),
     secretFile('ca.key', authority.keyPem),
+    ...otherAgenciesFiles(authority),
   ])
+}
+
+/**
+ * Plans the files with the RSA authorities that a node or an SDK trusts. An SDK accepts the nodes of all agencies. A node has the other
+ * agencies in a separate file, because a C++ node does not check the agency of an RSA certificate, and would accept all of `ca.crt`.
+ */
+export function channelTrustFiles(
+  authority: ChannelAuthority,
+  role: 'node' | 'sdk',
+): readonly PlannedFile[] {
+  const { certificate, others } = authority
+  if (role === 'sdk') return [dataFile('ca.crt', certificatesToPem(certificate, ...others))]
+  return [dataFile('ca.crt', certificatesToPem(certificate)), ...otherAgenciesFiles(authority)]
+}
+
+function otherAgenciesFiles({ others }: ChannelAuthority): readonly PlannedFile[] {
+  return others.length === 0 ? [] : [dataFile(OTHER_AGENCIES_FILE, certificatesToPem(...others))]
 }
 
 function agencyFolder({ curve }: Pki, name: string): string {

@@ -8,7 +8,7 @@ import { type Authorities, makeAuthorities, makeCredentials } from './authoritie
 import { authorityFiles, channelAuthorityFiles, opensslFiles } from './authority-files.ts'
 import { COMPOSE_FILE, composeText } from './containers.ts'
 import { sectionOfChain } from './extensions.ts'
-import { type Credentials, nodeFiles, nodeIdOf, sdkFiles } from './node-files.ts'
+import { type Credentials, furtherSdkFolder, nodeFiles, nodeIdOf, sdkFiles } from './node-files.ts'
 import { nodeIni } from './node-ini.ts'
 import { type ChainOptions, type ChainSettings, chainSettings } from './options.ts'
 import { planOwner } from './owner.ts'
@@ -102,9 +102,11 @@ async function hostFiles(
 ): Promise<readonly PlannedFile[]> {
   const { members, authorities, settings } = chain
   const here = members.filter(({ place }) => place.host === host)
-  // The host's SDK certificate is issued by the agency of its first node.
-  const agency = here[0]?.place.agency ?? ''
-  const sdk = sdkFiles(await makeCredentials(authorities, { name: 'sdk', agency }, 'sdk', settings))
+  const sdks = new Map<string, readonly PlannedFile[]>()
+  for (const agency of new Set(here.map(({ place }) => place.agency))) {
+    const credentials = await makeCredentials(authorities, { name: 'sdk', agency }, 'sdk', settings)
+    sdks.set(agency, sdkFiles(credentials))
+  }
   // The file through which the scripts of these nodes start bcos-ts: a Compose file or the launcher.
   const starter = ([first]: readonly Member[], folders?: readonly string[]): PlannedFile =>
     settings.hasContainers && first !== undefined
@@ -114,13 +116,15 @@ async function hostFiles(
   const shared = [
     ...(settings.isDeployment ? [] : [starter(here, names)]),
     ...hostScripts(),
-    ...within('sdk', sdk),
+    ...[...sdks].flatMap(([agency, sdk], at) =>
+      within(at === 0 ? 'sdk' : furtherSdkFolder(agency), sdk),
+    ),
   ]
   const nodes = here.flatMap((member) =>
     within(member.place.folder, [
       ...memberFiles(member, members, settings),
       ...(settings.isDeployment ? [starter([member])] : []),
-      ...(settings.copiesSdk ? within('sdk', sdk) : []),
+      ...(settings.copiesSdk ? within('sdk', sdks.get(member.place.agency) ?? []) : []),
     ]),
   )
   const files = [...within(host, shared), ...nodes]

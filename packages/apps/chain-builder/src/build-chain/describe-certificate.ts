@@ -45,6 +45,10 @@ export function describeChain(
 ): string {
   const top = above.at(-1)
   if (top === undefined) return 'One certificate, without its issuer.'
+  const all = [leaf, ...above]
+  const names = new Set(all.map(({ subject }) => subject.oneLine))
+  if (names.size > 1 && all.every(({ subject, issuer }) => subject.oneLine === issuer.oneLine))
+    return `A list of ${all.length} separate authorities.`
   try {
     const options = { intermediates: above, trust: [top], atMs: nowMs, verifiers }
     return `A good chain of ${verifyChain(leaf, options).length} certificates.`

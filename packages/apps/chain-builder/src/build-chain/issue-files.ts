@@ -26,13 +26,11 @@ export function issueSettings(days: number): IssueSettings {
  * Creates keys and certificates, and plans them as a node's `conf` folder (without group files) or as an SDK's folder.
  * Throws `CLI_USAGE` or `CLI_FILE_UNREADABLE`.
  */
-export async function issueFiles({
-  role,
-  name,
-  from,
-  agency,
-  days,
-}: IssueRequest): Promise<{ readonly files: readonly PlannedFile[]; readonly nodeId: string }> {
+export async function issueFiles({ role, name, from, agency, days }: IssueRequest): Promise<{
+  readonly files: readonly PlannedFile[]
+  readonly nodeId: string
+  readonly agency: string
+}> {
   const settings = issueSettings(days)
   const open = await readAgency(from, agency, settings)
   const place = { name, agency: open.name }
@@ -40,5 +38,6 @@ export async function issueFiles({
   return {
     files: role === 'node' ? nodeKeyFiles(credentials) : sdkFiles(credentials),
     nodeId: nodeIdOf(credentials),
+    agency: open.name,
   }
 }

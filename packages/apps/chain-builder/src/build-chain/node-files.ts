@@ -1,6 +1,12 @@
 import { certificatesToPem } from '@bcos-ts/crypto/certificate'
 import { settingsText, type StorageType } from '@bcos-ts/node/internal'
-import { anchorFile, filePrefix, opensslFiles, serialText } from './authority-files.ts'
+import {
+  anchorFile,
+  channelTrustFiles,
+  filePrefix,
+  opensslFiles,
+  serialText,
+} from './authority-files.ts'
 import type { ChannelAuthority, ChannelIdentity, Identity, Pki } from './pki.ts'
 import type { NodePlace } from './places.ts'
 import { dataFile, type PlannedFile, secretFile, within } from './planned-file.ts'
@@ -102,6 +108,11 @@ function guomiNodeFiles(pair: GuomiPair): readonly PlannedFile[] {
   ]
 }
 
+/** The name of the SDK folder of an agency that shares a host, and whose node is not the first there. */
+export function furtherSdkFolder(agency: string): string {
+  return `sdk-${agency}`
+}
+
 /** Plans the folder `sdk/`, with the keys and certificates for applications (protocol/channel §4). */
 export function sdkFiles({ pki, identity, guomi, channel }: Credentials): readonly PlannedFile[] {
   const own =
@@ -136,9 +147,12 @@ function guomiFiles(
   ]
 }
 
-function rsaFiles({ authority, identity }: ChannelSet, name: string): readonly PlannedFile[] {
+function rsaFiles(
+  { authority, identity }: ChannelSet,
+  name: 'node' | 'sdk',
+): readonly PlannedFile[] {
   return [
-    dataFile('ca.crt', certificatesToPem(authority.certificate)),
+    ...channelTrustFiles(authority, name),
     dataFile(`${name}.crt`, identity.certificatePem),
     secretFile(`${name}.key`, identity.keyPem),
   ]

@@ -124,6 +124,8 @@ export function certify(
 /** An agency's RSA authority, which signs the certificates for connections between SDKs and nodes. */
 export interface ChannelAuthority extends Authority {
   readonly keyPem: string
+  /** The certificates of the RSA authorities of the chain's other agencies. */
+  readonly others: readonly Certificate[]
 }
 
 export interface ChannelIdentity {
@@ -131,12 +133,23 @@ export interface ChannelIdentity {
   readonly keyPem: string
 }
 
-export async function createChannelCa(
-  agencyName: string,
+/** Creates an RSA authority for each agency. */
+export async function createChannelCas(
+  agencyNames: readonly string[],
   settings: ChainSettings,
-): Promise<ChannelAuthority> {
-  const key = await settings.newRsaKey()
-  return { ...issueChannelCa(agencyName, key.signer, issueOptions(settings)), keyPem: key.pem }
+): Promise<ReadonlyMap<string, ChannelAuthority>> {
+  const all = await Promise.all(
+    agencyNames.map(async (name) => {
+      const key = await settings.newRsaKey()
+      return { name, ...issueChannelCa(name, key.signer, issueOptions(settings)), keyPem: key.pem }
+    }),
+  )
+  return new Map(
+    all.map(({ name, ...own }) => {
+      const others = all.filter((one) => one.name !== name).map((one) => one.certificate)
+      return [name, { ...own, others }]
+    }),
+  )
 }
 
 export async function issueChannelIdentity(

@@ -1,9 +1,10 @@
 import { existsSync } from 'node:fs'
 import { readdir } from 'node:fs/promises'
 import { basename, dirname, join, resolve } from 'node:path'
-import { equalBytes } from '@bcos-ts/common'
+import { equalBytes, toHex } from '@bcos-ts/common'
 import type { Certificate } from '@bcos-ts/crypto/certificate'
 import type { Curve } from '@bcos-ts/crypto/key-file'
+import { OTHER_AGENCIES_FILE } from '@bcos-ts/node/internal'
 import { readPemText, UnreadableFileError, UsageError } from '@bcos-ts/shell/internal'
 import type { Authorities } from './authorities.ts'
 import { readCertificates, readGivenAuthority, readSigner } from './given-authority.ts'
@@ -151,7 +152,36 @@ async function readChannelAuthority(
   if (!existsSync(keyFile)) return new Map()
   const signer = await readSigner(keyFile)
   const certificate = await readCertificate(join(folder, 'ca.crt'))
-  return new Map([[agency, { certificate, signer, keyPem: await readPemText(keyFile) }]])
+  const others = await otherChannelAuthorities(folder, certificate)
+  return new Map([[agency, { certificate, signer, others, keyPem: await readPemText(keyFile) }]])
+}
+
+/**
+ * The RSA authorities of the other agencies: those that `folder` lists, and those of neighbouring agencies with the same chain CA. A
+ * neighbour's own certificate has priority, because it may have been renewed.
+ */
+async function otherChannelAuthorities(
+  folder: string,
+  own: Certificate,
+): Promise<readonly Certificate[]> {
+  const list = join(folder, OTHER_AGENCIES_FILE)
+  const found = existsSync(list) ? [...(await readCertificates(list))] : []
+  const parent = resolve(folder, '..', '..')
+  const chain = await chainKeyOf(dirname(folder))
+  for (const name of (await readdir(parent).catch(() => [])).toSorted()) {
+    const file = join(parent, name, 'channel', 'ca.crt')
+    if (existsSync(file) && (await chainKeyOf(join(parent, name))) === chain)
+      found.push(await readCertificate(file))
+  }
+  const byName = new Map(found.map((one) => [one.subject.oneLine, one]))
+  byName.delete(own.subject.oneLine)
+  return [...byName.values()]
+}
+
+/** The public key of the root in an agency's folder. Agencies have none if the chain CA signs node certificates directly. */
+async function chainKeyOf(folder: string): Promise<string | undefined> {
+  const file = join(folder, 'ca.crt')
+  return existsSync(file) ? toHex((await readCertificate(file)).publicKeyInfo) : undefined
 }
 
 async function readCertificate(file: string): Promise<Certificate> {

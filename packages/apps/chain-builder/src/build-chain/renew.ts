@@ -4,7 +4,7 @@
  */
 import { existsSync } from 'node:fs'
 import { copyFile, readdir } from 'node:fs/promises'
-import { dirname, join } from 'node:path'
+import { basename, dirname, join, resolve } from 'node:path'
 import { isHex } from '@bcos-ts/common/internal'
 import { replaceFile } from '@bcos-ts/common/internal/files'
 import {
@@ -25,6 +25,7 @@ import {
   UnwritableFileError,
   UsageError,
 } from '@bcos-ts/shell/internal'
+import { channelTrustFiles } from './authority-files.ts'
 import {
   hasPassword,
   parsed,
@@ -33,7 +34,7 @@ import {
   readSigner,
 } from './given-authority.ts'
 import { issueSettings } from './issue-files.ts'
-import { certify, issueOptions } from './pki.ts'
+import { certify, type ChannelAuthority, issueOptions } from './pki.ts'
 import { readAgency } from './read-authorities.ts'
 
 export interface RenewedCertificate {
@@ -117,8 +118,8 @@ async function ownCertificates(folder: string): Promise<readonly OwnCertificate[
 }
 
 /**
- * Issues the replacement for one certificate. For an RSA certificate, also replaces the `ca.crt` beside it if that is
- * outdated.
+ * Issues the replacement for one certificate. For an RSA certificate, also brings the trusted authorities beside it up to
+ * date.
  */
 async function renew(own: OwnCertificate, request: RenewRequest): Promise<readonly NewFile[]> {
   const { file, leaf, keyFile, keyPem } = own
@@ -149,13 +150,22 @@ async function renew(own: OwnCertificate, request: RenewRequest): Promise<readon
   }
   const { publicKeyInfo } = keyPem === undefined ? leaf : await readSigner(keyFile)
   const certificate = issueChannelLeaf(publicKeyInfo, authority, issueOptions(settings))
-  const anchor = certificatesToPem(authority.certificate)
-  const anchorFile = join(dirname(file), 'ca.crt')
-  const isCurrent = (await readPemText(anchorFile)).trim() === anchor.trim()
-  return [
-    { file, text: certificatesToPem(certificate) },
-    ...(isCurrent ? [] : [{ file: anchorFile, text: anchor }]),
-  ]
+  return [{ file, text: certificatesToPem(certificate) }, ...(await outdatedTrust(file, authority))]
+}
+
+/** The files with trusted authorities that are missing or outdated beside an RSA certificate. */
+async function outdatedTrust(
+  file: string,
+  authority: ChannelAuthority,
+): Promise<readonly NewFile[]> {
+  const role = basename(dirname(resolve(file))) === 'channel_cert' ? 'node' : 'sdk'
+  const outdated: NewFile[] = []
+  for (const { path, content } of channelTrustFiles(authority, role)) {
+    const [place, text] = [join(dirname(file), path), String(content)]
+    if (!existsSync(place) || (await readPemText(place)).trim() !== text.trim())
+      outdated.push({ file: place, text })
+  }
+  return outdated
 }
 
 function daysFor(file: string, { folder, days, p2pDays = days }: RenewRequest): number {
@@ -194,7 +204,7 @@ function roleOf({ subject }: Certificate, file: string): LeafRole {
 
 async function replace(file: string, text: string): Promise<void> {
   try {
-    await copyFile(file, `${file}.old`)
+    if (existsSync(file)) await copyFile(file, `${file}.old`)
     replaceFile(file, text)
   } catch (error) {
     throw new UnwritableFileError(file, systemReasonOf(error), error)

@@ -4,8 +4,9 @@
  */
 import { Buffer } from 'node:buffer'
 import { createHash, createPublicKey, type KeyObject } from 'node:crypto'
-import { toHex } from '@bcos-ts/common'
-import type { Certificate } from '@bcos-ts/crypto/certificate'
+import { isBcosError, toHex } from '@bcos-ts/common'
+import { type Certificate, certificatesFromPem, verifyChain } from '@bcos-ts/crypto/certificate'
+import { allVerifiers as verifiers } from '@bcos-ts/crypto/node'
 
 const COORDINATE_DIGITS = 64
 
@@ -48,4 +49,18 @@ function coordinate(base64Url: string): string {
 export function isOfAgency(client: Certificate, node: Certificate): boolean {
   const isLeaf = client.basicConstraints !== undefined && !client.isCa
   return !isLeaf || client.issuer.oneLine === node.issuer.oneLine
+}
+
+/** Whether a client's certificates lead to a root in `ca`. Signatures decide, because another agency's root can sign any name. */
+export function leadsTo(
+  [leaf, ...intermediates]: readonly [Certificate, ...Certificate[]],
+  ca: string,
+): boolean {
+  try {
+    verifyChain(leaf, { intermediates, trust: certificatesFromPem(ca), verifiers })
+    return true
+  } catch (error) {
+    if (!isBcosError(error)) throw error
+    return false
+  }
 }

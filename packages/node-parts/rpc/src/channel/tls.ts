@@ -10,7 +10,7 @@ import { type LinkFailedError, secureLinks } from '@bcos-ts/secure-link/internal
 import { ConnectionShare, type ConnectionSlot } from '../clients/connection-share.ts'
 import { writePieces } from '../clients/write-pieces.ts'
 import { InvalidChannelCertificateError, RpcListenFailedError } from '../errors.ts'
-import { isOfAgency, sdkKeyOf } from './certificate.ts'
+import { isOfAgency, leadsTo, sdkKeyOf } from './certificate.ts'
 import type { ClientListener } from './server.ts'
 import type { ClientConnection, ClientHandler } from './session.ts'
 
@@ -28,6 +28,8 @@ export interface TlsListenerInit {
   readonly certificate: string
   /** The root certificate, `ca.crt`. Certificates of all clients must lead to it. */
   readonly ca: string
+  /** Further roots, if each agency has its own. Their clients belong to another agency, and those of `ca` to the node's. */
+  readonly otherAgencies?: string | undefined
   /** `gmennode.crt` and `gmennode.key`. They select national TLS. */
   readonly encryptionCertificate?: string | undefined
   readonly encryptionKey?: string | undefined
@@ -102,13 +104,23 @@ export class TlsListener implements ClientListener {
     const { isAgencyChecked = true } = this.#init
     if (this.#onClient === undefined) {
       link.abort()
-    } else if (isAgencyChecked && !isOfAgency(certificate, this.#links.own)) {
-      this.#log.warn('Client of another agency refused', { endpoint: link.remote })
+    } else if (isAgencyChecked && !this.#isOfOwnAgency(link)) {
+      this.#log.warn('Client of another agency refused', {
+        endpoint: link.remote,
+        issuer: certificate.issuer.oneLine,
+      })
       link.abort()
     } else {
       const place = this.#clients.enter(link.address, () => link.abort())
       this.#onClient(new TlsClientConnection(link, sdkKeyOf(certificate), place))
     }
+  }
+
+  #isOfOwnAgency({ certificates }: SecureLink): boolean {
+    const { ca, otherAgencies } = this.#init
+    return otherAgencies === undefined
+      ? isOfAgency(certificates[0], this.#links.own)
+      : leadsTo(certificates, ca)
   }
 }
 
@@ -165,7 +177,11 @@ class TlsClientConnection implements ClientConnection {
   }
 }
 
-function linksOf({ handshakeMs, timers, ...credentials }: TlsListenerInit): SecureLinks {
+function linksOf({ handshakeMs, timers, otherAgencies, ...own }: TlsListenerInit): SecureLinks {
+  const credentials = {
+    ...own,
+    ca: otherAgencies === undefined ? own.ca : `${own.ca}\n${otherAgencies}`,
+  }
   try {
     return secureLinks({ credentials, handshakeMs, timers })
   } catch (error) {
