@@ -63,7 +63,13 @@ async function runSoon(member, line) {
 
 const portsOf = (member) =>
   [0, 1, 2, 3].map((at) => Number(options['first-port']) + 4 * MEMBERS.indexOf(member) + at)
-const placeOf = (member) => `--host 127.0.0.1 --ports ${portsOf(member).join()}`
+/** The option that declines backups, if the measured checkout knows it. */
+const [WITHOUT_BACKUPS = ''] =
+  / --without-backups/.exec(
+    spawnSync(process.execPath, [program, 'alliance', 'create', '--help'], { encoding: 'utf8' })
+      .stdout,
+  ) ?? []
+const placeOf = (member) => `--host 127.0.0.1 --ports ${portsOf(member).join()}${WITHOUT_BACKUPS}`
 
 async function admit(member, invitation) {
   const joining = run(member, `alliance join ${invitation} ${placeOf(member)}`)

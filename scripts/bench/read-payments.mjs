@@ -73,7 +73,7 @@ const placeAt = (offset) =>
 async function admit(invitation) {
   const joining = spawn(
     process.execPath,
-    wordsOf(`alliance join ${invitation} -d regulator ${placeAt(4)}`),
+    wordsOf(`alliance join ${invitation} -d regulator ${placeAt(4)} --without-backups`),
     init,
   )
   process.on('exit', () => joining.kill())
@@ -86,7 +86,7 @@ async function admit(invitation) {
 
 async function setUp() {
   mkdirSync(site, { recursive: true })
-  const created = run(`alliance create bank --regulator regulator ${placeAt(0)}`)
+  const created = run(`alliance create bank --regulator regulator ${placeAt(0)} --without-backups`)
   await admit(/(?<=alliance join )\S{40,}/.exec(created)[0])
   await runSoon('asset create usd --decimals 2 --issue 100000000000')
   run('account open shop usd')

@@ -13,7 +13,8 @@ member:
   host: ''
   # Needed with --backup-to. The key "passphrase" of this Secret protects the recovery file.
   passphraseSecret: ''
-  # Further options of "alliance create" or "alliance join", such as --guomi, --backup-to=/backups or --trustee=NAME.
+  # Further options of "alliance create" or "alliance join", such as --guomi or --trustee=NAME.
+  # One of them must be --backup-to=DIR or --without-backups.
   options: []
 
 # Brings a member back whose volume is empty. It does nothing to a volume with data.
@@ -21,6 +22,7 @@ recover:
   # The keys "file" and "passphrase" of this Secret have the recovery file and its passphrase.
   secret: ''
   # Further options of "bcos-ts recover", without spaces in them, such as --skip-damaged.
+  # With keySecret, those of "alliance recover", which needs --backup-to=DIR or --without-backups.
   options: []
   # For a member without backups, with "from": the key "key" of this Secret has the root key, cert/ca.key.
   keySecret: ''

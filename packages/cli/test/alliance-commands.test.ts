@@ -2,9 +2,22 @@ import { mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { encodeInvitation } from '@bcos-ts/alliance/internal'
+import { systemClock } from '@bcos-ts/common'
 import { standardSuite } from '@bcos-ts/crypto'
 import { bcosTs } from '@bcos-ts/fixtures/cli/run'
+import { createOrganisation } from '@bcos-ts/provision'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
+
+const text = encodeInvitation({
+  suite: standardSuite,
+  alliance: 'ab'.repeat(8),
+  fingerprint: 'cd'.repeat(16),
+  secret: new Uint8Array(16),
+  name: 'bank-b',
+  host: '127.0.0.1',
+  port: 1,
+  untilMs: 4_000_000_000_000,
+})
 
 let parent: string
 let place: readonly string[]
@@ -15,6 +28,26 @@ beforeEach(() => {
 })
 
 afterEach(() => rmSync(parent, { recursive: true }))
+
+it('a program makes no member without a word on its backups', async () => {
+  const origin = { kind: 'founder', title: 'alliance', approvals: 1 } as const
+  const folder = join(parent, 'alliance')
+  const request = {
+    name: 'bank-a',
+    isGuomi: false,
+    origin,
+    folder,
+    host: '127.0.0.1',
+    ports: undefined,
+  }
+  const parts = { command: [], clock: systemClock, onProgress: () => {} }
+  // @ts-expect-error -- a program without types can leave out `backups`
+  await expect(createOrganisation(request, parts)).rejects.toMatchObject({
+    code: 'CLI_USAGE',
+    message: expect.stringContaining('or false to do without'),
+  })
+  expect(readdirSync(parent)).toEqual([])
+})
 
 describe('the commands of an alliance', () => {
   it.each([
@@ -33,6 +66,23 @@ describe('the commands of an alliance', () => {
     },
   )
 
+  it.each([
+    ['create', 'bank-a'],
+    ['join', text],
+    ['recover', '--key=ca.key', '--from=127.0.0.1:1'],
+  ])('%s makes no member without a word on its backups', async (...words) => {
+    for (const [flags, remedy] of [
+      [[], 'add --backup-to DIR, or --without-backups'],
+      [['--backup-to='], 'name a folder or a bucket'],
+      [['--backup-to', parent, '--without-backups'], 'cannot be used with'],
+      [['--without-backups', '--backup-minutes=5'], 'the other options of backups need it'],
+    ] as const) {
+      const outcome = await bcosTs(['alliance', ...words, ...flags, ...place])
+      expect(outcome).toMatchObject({ exitCode: 2, err: expect.stringContaining(remedy) })
+    }
+    expect(readdirSync(parent)).toEqual([])
+  })
+
   it('check all names before they create the first invitation', async () => {
     const outcome = await bcosTs(['alliance', 'invite', 'bank-b', 'bank c', '--folder', parent])
     expect(outcome).toMatchObject({ exitCode: 2, err: expect.stringContaining('a name has') })
@@ -41,16 +91,6 @@ describe('the commands of an alliance', () => {
   it('do not advise to remove a folder that exists, and read an invitation in parts', async () => {
     mkdirSync(join(parent, 'alliance'))
     writeFileSync(join(parent, 'alliance', 'ca.key'), '')
-    const text = encodeInvitation({
-      suite: standardSuite,
-      alliance: 'ab'.repeat(8),
-      fingerprint: 'cd'.repeat(16),
-      secret: new Uint8Array(16),
-      name: 'bank-b',
-      host: '127.0.0.1',
-      port: 1,
-      untilMs: 4_000_000_000_000,
-    })
     for (const words of [
       ['create', 'bank-a'],
       ['join', text.slice(0, 20), text.slice(20)],

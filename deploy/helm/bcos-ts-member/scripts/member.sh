@@ -61,7 +61,8 @@ recover() {
     [ -z "$RECOVER_NODE_KEY" ] || set -- "$@" "--node-key=$RECOVER_NODE_KEY"
     [ -z "$RECOVER_FROM" ] || set -- "$@" "--from=$RECOVER_FROM"
     if [ "$RECOVER_WITH" = key ]; then
-        set -- alliance recover "--key=$RECOVER_FOLDER/key" "$@"
+        case $RECOVER_OPTIONS in *--backup-to*) set -- "$passphrase_option" "$@" ;; esac
+        set -- alliance recover "--key=$RECOVER_FOLDER/key" "$@" $RECOVER_OPTIONS
     else
         set -- recover "$RECOVER_FOLDER/file" "--passphrase-file=$RECOVER_FOLDER/passphrase" --folder=alliance "$@" $RECOVER_OPTIONS
     fi

@@ -8,8 +8,13 @@
 {{- if and (empty $recover.secret) (ne (empty $recover.keySecret) (empty $recover.from)) -}}
 {{- fail "set both recover.keySecret, the Secret with the root key, and recover.from, the address of another member" -}}
 {{- end -}}
-{{- $options := $member.options | default list | join " " -}}
-{{- if and .Release.IsInstall (contains "--backup-to" $options) (empty $member.passphraseSecret) (empty $recover.secret) (empty $recover.keySecret) (not (contains "--passphrase-" $options)) -}}
+{{- $maker := ternary "member" "recover" (empty $recover.keySecret) -}}
+{{- $options := (get .Values $maker).options | default list | join " " -}}
+{{- $isNew := and .Release.IsInstall (empty $recover.secret) -}}
+{{- if and $isNew (not (contains "--backup-to" $options)) (not (contains "--without-backups" $options)) -}}
+{{- fail (printf "without backups, the keys of a member are lost with its volume: put --backup-to=DIR or --without-backups into %s.options" $maker) -}}
+{{- end -}}
+{{- if and $isNew (contains "--backup-to" $options) (empty $member.passphraseSecret) (not (contains "--passphrase-" $options)) -}}
 {{- fail "backups need a passphrase that outlives the volume: put it into a Secret as the key passphrase, and set member.passphraseSecret" -}}
 {{- end -}}
 {{- $hasSecrets := or $member.invitationSecret $member.passphraseSecret $web.passwordSecret -}}

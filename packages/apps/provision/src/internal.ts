@@ -21,7 +21,11 @@ export { backUpNow, type BackupsStarted, setUpBackups } from './alliance/recover
 export { recoverMember, type RecoverMemberRequest } from './alliance/recover/recover-member.ts'
 export { proposeToMembers } from './alliance/inbox/propose-extensions.ts'
 export { startOrganisation } from './alliance/create/create-organisation.ts'
-export { hasAskedWith, type OrganisationRequest } from './alliance/create/create-organisation.ts'
+export {
+  assertNewOrganisation,
+  hasAskedWith,
+  type OrganisationRequest,
+} from './alliance/create/create-organisation.ts'
 export type { FurtherNodeRequest } from './alliance/create/further-node.ts'
 export { ChainLog, createChainLog } from './alliance/agent/chain-log.ts'
 export { hiddenAssetsOf } from './alliance/agent/hidden-holdings.ts'

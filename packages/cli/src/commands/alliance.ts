@@ -28,13 +28,17 @@ import { runInBackground } from '../background.ts'
 import { MAIN_FILE } from '../main-file.ts'
 import { stopSignal } from '../stop-signal.ts'
 import {
+  type BackupChoiceFlags,
+  chooseBackups,
+  withBackupChoice,
+} from './alliance/backup-question.ts'
+import {
   addBackups,
-  backupCommandOf,
   type BackupFlags,
   backupRequestOf,
   continueBackups,
   printBackups,
-  withBackupFlags,
+  warnOfNoBackups,
 } from './alliance/backups.ts'
 import { addConsent, consentToNewKey } from './alliance/consent.ts'
 import { addDecisions } from './alliance/decisions.ts'
@@ -89,7 +93,7 @@ import { warnOfFewSealers } from './alliance/warnings.ts'
 import type { CommandContext } from './context.ts'
 import { printLogger } from './print-logger.ts'
 
-interface NetworkFlags extends FolderFlag, BackupFlags, TrusteeFlags {
+interface NetworkFlags extends FolderFlag, BackupChoiceFlags, TrusteeFlags {
   readonly displayName?: string
   readonly host?: string
   readonly ports?: string
@@ -158,12 +162,7 @@ async function create(
     onProgress: (text) => terminal.status(text),
     onBackups: (started) => printBackups(terminal, started, request.passphraseTo),
   })
-  if (request.backups === undefined) {
-    terminal.clearStatus()
-    terminal.say(
-      `This organisation has no backups, so its keys are lost with this machine. Start them with: ${backupCommandOf(request.folder)}`,
-    )
-  }
+  if (request.backups === false) warnOfNoBackups(terminal, request.folder)
   return settings
 }
 
@@ -172,7 +171,7 @@ function addCreate({ alliance, ...parts }: Parts): void {
     .command('create')
     .description('create an alliance with this organisation as its first member')
     .argument('<organisation>', 'name of this organisation')
-  withTrusteeFlags(withBackupFlags(withFoundingFlags(command)))
+  withTrusteeFlags(withBackupChoice(withFoundingFlags(command)))
     .option('-t, --title <name>', 'name of the alliance', 'alliance')
     .option('-a, --approvals <majority|all|number>', 'votes that a new member needs', 'majority')
     .option('-g, --guomi', 'SM2, SM3 and SM4')
@@ -190,28 +189,40 @@ function addCreate({ alliance, ...parts }: Parts): void {
     .action((name: string, flags: CreateFlags) => createAlliance(name, flags, parts))
 }
 
+/** The flags with the choice of backups. Names and folder are checked first, so that nobody answers the question in vain. */
+async function completeFlags<TFlags extends NetworkFlags>(
+  flags: TFlags,
+  organisation: Pick<OrganisationRequest, 'name' | 'origin'>,
+  terminal: Terminal,
+): Promise<TFlags> {
+  const { assertNewOrganisation } = await import('@bcos-ts/provision/internal')
+  assertNewOrganisation({ ...flags, ...organisation })
+  return chooseBackups(flags, terminal)
+}
+
 /** What the requests of a founder and of a candidate have in common. */
 async function machineOf(flags: NetworkFlags) {
   const { folder, displayName, host, ports, organisationKey, nodeKey, passphraseTo } = flags
-  const backups = await backupRequestOf(flags)
+  const backups: OrganisationRequest['backups'] = (await backupRequestOf(flags)) ?? false
   return { folder, displayName, host, ports, organisationKey, nodeKey, backups, passphraseTo }
 }
 
 async function createAlliance(
   name: string,
-  flags: CreateFlags,
+  given: CreateFlags,
   { terminal, clock }: Pick<Parts, 'terminal' | 'clock'>,
 ): Promise<void> {
-  const { folder, title } = flags
-  const founding = foundingOf(name, flags)
+  const { folder, title } = given
+  const founding = foundingOf(name, given)
   // The names of the partners are checked first, because a wrong name must leave no folder behind.
   if (founding !== undefined) partnersOf(founding)
   const origin = {
     kind: 'founder',
     title,
-    approvals: approvalsOf(flags.approvals),
-    ethereumChainId: chainIdOf(flags),
+    approvals: approvalsOf(given.approvals),
+    ethereumChainId: chainIdOf(given),
   } as const
+  const flags = await completeFlags(given, { name, origin }, terminal)
   const request = {
     ...(await machineOf(flags)),
     name,
@@ -316,9 +327,10 @@ function addWithdraw({ alliance, terminal }: Parts): void {
     })
 }
 
+/** Creates the folder of a candidate. Resolves with the flags, which then have the choice of backups. */
 async function createCandidate(
   invitation: string,
-  flags: JoinFlags,
+  given: JoinFlags,
   {
     terminal,
     clock,
@@ -328,9 +340,11 @@ async function createCandidate(
     readonly named: OpenedFile | undefined
     readonly tried: TriedFiles
   },
-): Promise<void> {
+): Promise<JoinFlags> {
   const { name, suite, untilMs } = decodeInvitation(invitation)
   if (untilMs < clock.nowMs()) throw new InvitationError('it has expired')
+  const origin = { kind: 'candidate', invitation } as const
+  const flags = await completeFlags(given, { name, origin }, terminal)
   if (flags.keyManager !== undefined && flags.backupTo === undefined)
     throw new UsageError(
       '--key-manager',
@@ -341,7 +355,7 @@ async function createCandidate(
     name,
     isGuomi: suite.name === 'guomi',
     keyManager: flags.keyManager,
-    origin: { kind: 'candidate', invitation },
+    origin,
   } as const
   // The check for a new root key happens in this callback, because only the inviting member's offer shows that the invitation is for one.
   const chooseTrustee = async (offer: TrusteeOffer): Promise<TrusteeChoice | undefined> => {
@@ -351,10 +365,11 @@ async function createCandidate(
     return candidateTrustee(offer, flags, terminal)
   }
   await create(request, { terminal, clock }, { chooseTrustee })
+  return flags
 }
 
 function addJoin({ alliance, terminal, clock }: Parts, action: CommandContext['action']): void {
-  withFormerFlags(withTrusteeFlags(withBackupFlags(alliance.command('join'))), 'a new root key')
+  withFormerFlags(withTrusteeFlags(withBackupChoice(alliance.command('join'))), 'a new root key')
     .description('join an alliance with an invitation')
     .argument('<invitation>', 'the text from a member')
     .argument('[rest...]', 'its other parts, if an e-mail has wrapped it')
@@ -368,8 +383,9 @@ function addJoin({ alliance, terminal, clock }: Parts, action: CommandContext['a
     .option(...PORTS_OPTION)
     .option(...FOLDER_OPTION)
     .action(
-      action(async (first: string, rest: readonly string[], flags: JoinFlags) => {
+      action(async (first: string, rest: readonly string[], given: JoinFlags) => {
         const text = [first, ...rest].join('')
+        let flags = given
         const { folder } = flags
         const invitation = decodeInvitation(text)
         const { followRequest, hasAskedWith } = await import('@bcos-ts/provision/internal')
@@ -378,7 +394,7 @@ function addJoin({ alliance, terminal, clock }: Parts, action: CommandContext['a
         if (hasAskedWith(folder, text)) {
           assertSameTrustee(readSettings(folder).trustee, flags)
           await continueBackups(flags, { terminal, clock })
-        } else await createCandidate(text, flags, { terminal, clock, named, tried })
+        } else flags = await createCandidate(text, flags, { terminal, clock, named, tried })
         const former = await consentToNewKey(flags, { named, tried }, terminal)
         if (named !== undefined)
           terminal.say(

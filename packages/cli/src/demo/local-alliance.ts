@@ -182,7 +182,8 @@ export class LocalAlliance {
       folder: this.folderOf(name),
       host: HOST,
       ports: this.#ports[MEMBERS.indexOf(name)],
-      ...(isFounder && { backups: { destination: join(folder, 'backups') } }),
+      // One member is enough to show backups, and nothing in the demo has a value.
+      backups: isFounder && { destination: join(folder, 'backups') },
     }
     return this.#launch(() =>
       createOrganisation(request, {

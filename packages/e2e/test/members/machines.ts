@@ -113,18 +113,18 @@ export class Machine {
   }
 
   create(name: string, ...options: readonly string[]): Promise<string> {
-    return this.do('alliance', 'create', name, ...options, ...this.#network)
+    return this.do(...this.#ofNewMember(['alliance', 'create', name, ...options]))
   }
 
   /** Types the line of an invitation that is refused. */
   join(line: string): Promise<Outcome> {
-    return this.run(...line.trim().split(' ').slice(1), ...this.#network)
+    return this.run(...this.#ofNewMember(line.trim().split(' ').slice(1)))
   }
 
   /** Types the line of an invitation. Resolves with the words for the members. */
   async startJoining(line: string, ...options: readonly string[]): Promise<string> {
     const words = [...line.trim().split(' ').slice(1), ...options]
-    const child = this.#start(process.execPath, [this.program, ...words, ...this.#network])
+    const child = this.#start(process.execPath, [this.program, ...this.#ofNewMember(words)])
     let out = ''
     child.stdout.setEncoding('utf8').on('data', (piece: string) => (out += piece))
     const err = text(child.stderr)
@@ -135,6 +135,13 @@ export class Machine {
       return child.exitCode !== null || out.includes('Your words: ')
     })
     return /Your words: (.*)/.exec(out)?.[1] ?? ''
+  }
+
+  /** The words with this machine's options. They decline backups if they name none, which earlier releases do without an option. */
+  #ofNewMember(words: readonly string[]): readonly string[] {
+    const all = [...words, ...this.#network]
+    const hasBackups = all.some((word) => word.startsWith('--backup-to'))
+    return hasBackups || this.program !== COMMAND ? all : [...all, '--without-backups']
   }
 
   /** How the command of {@link startJoining} ended. */

@@ -14,6 +14,8 @@ export type SetupRequest = {
   readonly displayName?: string
   /** Where backups go: a folder or a bucket. With it, the organisation gets backups and a recovery file. */
   readonly backupTo?: string
+  /** Declines backups. A request needs either this or `backupTo`. */
+  readonly isWithoutBackups?: boolean
   /** The name or the root key of the member that may consent to a new root key. */
   readonly trustee?: string
 } & (
@@ -87,6 +89,7 @@ function requestOf(input: Input): SetupRequest {
   const common = {
     host: input.text('host'),
     ...input.givenTexts('displayName', 'backupTo', 'trustee'),
+    ...(input.has('isWithoutBackups') && { isWithoutBackups: input.boolean('isWithoutBackups') }),
   }
   if (input.text('kind') === 'join') {
     return { kind: 'join', ...common, invitation: input.text('invitation') }

@@ -141,7 +141,7 @@ export async function continueBackups(
 }
 
 /** Changes the backup settings. A new recovery file has a new recovery key, which the alliance must accept. */
-async function changeBackups(
+export async function changeBackups(
   flags: BackupFlags & FormerFlags,
   parts: Pick<AllianceParts, 'terminal' | 'clock'>,
 ): Promise<void> {
@@ -154,6 +154,13 @@ async function changeBackups(
   const announce = isNewFile ? await prepareNewRecoveryKey(flags, parts.terminal) : undefined
   await continueBackups(flags, parts)
   await announce?.()
+}
+
+export function warnOfNoBackups(terminal: Terminal, folder: string): void {
+  terminal.clearStatus()
+  terminal.say(
+    `This organisation has no backups, so its keys are lost with this machine. Start them with: ${backupCommandOf(folder)}`,
+  )
 }
 
 /** The command that gives an organisation its backups. */

@@ -1,8 +1,11 @@
+import { existsSync } from 'node:fs'
 import { type AllianceView, RefusedError } from '@bcos-ts/alliance/internal'
 import type { RecoverRequest } from '@bcos-ts/provision/internal'
 import { connectAgent, followAgent } from '@bcos-ts/provision/internal/organisation'
 import { Argument } from 'commander'
 import { MAIN_FILE } from '../../main-file.ts'
+import { type BackupChoiceFlags, chooseBackups, withBackupChoice } from './backup-question.ts'
+import { backupRequestOf, changeBackups, warnOfNoBackups } from './backups.ts'
 import { KEY_MANAGER_OPTION, NODE_KEY_OPTION } from './key-options.ts'
 import { type AllianceParts, FOLDER_OPTION, type FolderFlag } from './member-commands.ts'
 import { warnOfOnlySealer } from './warnings.ts'
@@ -11,8 +14,7 @@ const HAND_OVER_MS = 120_000
 
 /** Commands for a lost key and for a second site. */
 export function addRecovery({ alliance, terminal, clock }: AllianceParts): void {
-  alliance
-    .command('recover')
+  withBackupChoice(alliance.command('recover'))
     .description('replace a lost node key or a lost folder, with the root key')
     .option('--key <file>', 'backup of the root key (default: cert/ca.key in the folder)')
     .option('--from <host:port>', 'where another member accepts candidates, such as 10.0.0.5:30400')
@@ -24,7 +26,11 @@ export function addRecovery({ alliance, terminal, clock }: AllianceParts): void 
     .option(...NODE_KEY_OPTION)
     .option(...KEY_MANAGER_OPTION)
     .option(...FOLDER_OPTION)
-    .action(async (request: RecoverRequest) => {
+    .action(async (given: RecoverRequest & BackupChoiceFlags) => {
+      const { folder, key, from } = given
+      const isNew = key !== undefined && from !== undefined && !existsSync(folder)
+      const request = isNew ? await chooseBackups(given, terminal) : given
+      const backups = await backupRequestOf(request)
       const { recoverOrganisation } = await import('@bcos-ts/provision/internal')
       const onProgress = (text: string): void => terminal.status(text)
       const obstacle = await recoverOrganisation(request, {
@@ -38,8 +44,14 @@ export function addRecovery({ alliance, terminal, clock }: AllianceParts): void 
           ? 'The node has a new key and its roles. The old key is revoked.'
           : `The node runs again, but with its old key: ${obstacle}.`,
       )
+      if (backups === undefined && isNew) warnOfNoBackups(terminal, folder)
+      if (backups !== undefined)
+        await changeBackups(request, { terminal, clock }).catch((error: unknown) => {
+          if (isNew) warnOfNoBackups(terminal, folder)
+          throw error
+        })
       if (obstacle !== undefined) return
-      const { groups, self } = await connectAgent(request.folder).view()
+      const { groups, self } = await connectAgent(folder).view()
       warnOfOnlySealer(terminal, groups, ({ name, isFurther }) => name === self && !isFurther)
     })
   alliance

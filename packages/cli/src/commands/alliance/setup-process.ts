@@ -127,6 +127,7 @@ function wordsOf(request: SetupRequest, folder: string): readonly string[] {
   const common = [`--folder=${folder}`, ...(request.host === '' ? [] : [`--host=${request.host}`])]
   if (request.displayName) common.push(`--display-name=${request.displayName}`)
   if (request.backupTo?.trim()) common.push(`--backup-to=${request.backupTo.trim()}`)
+  if (request.isWithoutBackups === true) common.push('--without-backups')
   if (request.trustee?.trim()) common.push(`--trustee=${request.trustee.trim()}`)
   if (request.kind === 'join') {
     const invitation = request.invitation.replace(JOIN_COMMAND, '').replaceAll(/\s/g, '')

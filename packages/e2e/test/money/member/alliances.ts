@@ -71,7 +71,7 @@ export async function admit(
 
 /** Only these members ever need their backups. */
 const backupsOf = ({ name, backups }: Machine): string =>
-  ['home', 'spare', 'bank', 'supplier', 'newcomer'].includes(name) ? backups : ''
+  ['home', 'spare', 'bank', 'supplier', 'newcomer'].includes(name) ? backups : '--without-backups'
 
 async function found({ shape, suite }: Features, machines: readonly Machine[]): Promise<void> {
   const { banks, flags } = SHAPES[shape]

@@ -9,6 +9,7 @@ const NOTE = hasHelm
   ? ''
   : ' (skipped: install helm and kubernetes-validate, or name their folder in BCOS_TS_HELM)'
 const SOON = { timeout: 120_000, interval: 500 }
+const WITHOUT = '--without-backups'
 const HOST = '127.0.0.1'
 /** The script of a container prints it last. */
 const STARTED = '==> alliance/agent/nohup.out'
@@ -23,7 +24,13 @@ async function install(
   const ports = { p2p, channel: p2p + 1, rpc: p2p + 2, reception: p2p + 3, web: p2p + 4 }
   const web = { passwordSecret: 'password' in secrets ? 'web' : '' }
   const pod = new Pod(
-    { member: { ...member, host: HOST }, ports, web, listenAddress: HOST, ...values },
+    {
+      member: { options: [WITHOUT], ...member, host: HOST },
+      ports,
+      web,
+      listenAddress: HOST,
+      ...values,
+    },
     secrets,
     volumes,
   )
@@ -55,13 +62,37 @@ async function hasKeyCopy(pod: Pod): Promise<boolean> {
 
 describe.skipIf(!hasHelm)(`the Helm chart${NOTE}`, () => {
   it('needs a name or an invitation', () => {
-    runTool('helm', 'lint', '--strict', CHART, '--set', 'member.name=bank-a')
+    runTool(
+      'helm',
+      'lint',
+      '--strict',
+      CHART,
+      '--set',
+      `member.name=bank-a,member.options={${WITHOUT}}`,
+    )
     expect(() => runTool('helm', 'template', CHART)).toThrow('set either member.name')
+  })
+
+  it('installs no member without a word on its backups, and upgrades one', () => {
+    const render = (values: string, ...more: string[]) =>
+      runTool('helm', 'template', CHART, '--set', `member.name=a${values}`, ...more)
+    expect(() => render('')).toThrow('--without-backups into member.options')
+    expect(() => render(',recover.keySecret=root,recover.from=b:30400')).toThrow(
+      '--without-backups into recover.options',
+    )
+    expect(render('', '--is-upgrade')).toContain('StatefulSet')
+    expect(render(',recover.secret=file')).toContain('StatefulSet')
   })
 
   it('plans for its own cores, and needs both values for a recovery', () => {
     const render = (value: string) =>
-      runTool('helm', 'template', CHART, '--set', `member.name=a,${value}`)
+      runTool(
+        'helm',
+        'template',
+        CHART,
+        '--set',
+        `member.name=a,member.options={${WITHOUT}},${value}`,
+      )
     for (const [cpu, cores] of Object.entries({ '100m': 1, '2500m': 3, '4': 4 }))
       expect(render(`resources.requests.cpu=${cpu}`)).toContain(`BCOS_TS_CORES, value: "${cores}"`)
     expect(render('web.oidcSecret=sso,resources.limits.memory=3Gi')).toContain(
@@ -155,7 +186,7 @@ describe.skipIf(!hasHelm)(`the Helm chart${NOTE}`, () => {
     const newPair =
       'req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -subj /CN=b -keyout -'
     const pair = runTool('openssl', ...newPair.split(' '))
-    const recover = { keySecret: 'root', from: `${HOST}:${a.ports.reception}` }
+    const recover = { keySecret: 'root', options: [WITHOUT], from: `${HOST}:${a.ports.reception}` }
     const c = await install(
       { invitationSecret: 'invitation' },
       {},

@@ -56,9 +56,10 @@ export interface OrganisationRequest extends Pick<
   readonly host: string | undefined
   readonly ports: string | undefined
   /**
-   * Where to keep backups. If set, the organisation gets a recovery file, and its keys are backed up before it starts.
+   * Where to keep backups. The organisation gets a recovery file, and its keys are backed up before it starts. With `false`, it has no
+   * backups, and its keys are lost with this machine.
    */
-  readonly backups?: BackupRequest | undefined
+  readonly backups: BackupRequest | false
   /** `HOST:PORT` of a key manager. With it, the folder is encrypted before any key is written. */
   readonly keyManager?: string | undefined
   /** Whether the organisation's node serves only authenticated clients. @default true */
@@ -91,8 +92,9 @@ export async function createOrganisation(
   const { command, clock, onProgress, onBackups } = parts
   const { folder, name, isGuomi, origin } = request
   const protection = request.protection ?? (origin.kind === 'founder' ? 'closed' : undefined)
-  const displayName = typedName(request.displayName ?? '') || undefined
-  assertNew({ ...request, displayName })
+  const displayName = displayNameOf(request)
+  assertNewOrganisation(request)
+  const backups = backupsOf(request)
   const settings = {
     name,
     displayName,
@@ -101,7 +103,7 @@ export async function createOrganisation(
     origin,
     protection,
   }
-  const startBackups = request.backups && (await prepareBackups(folder, settings, request.backups))
+  const startBackups = backups && (await prepareBackups(folder, settings, backups))
   onProgress('creating keys and certificates')
   const nowMs = clock.nowMs()
   const files = await planOrganisation({
@@ -129,7 +131,27 @@ export async function createOrganisation(
   return settings
 }
 
-function assertNew({ folder, name, displayName, origin }: OrganisationRequest): void {
+const displayNameOf = ({
+  displayName = '',
+}: Pick<OrganisationRequest, 'displayName'>): string | undefined =>
+  typedName(displayName) || undefined
+
+/** The backups of a request; `undefined` only if it declines them. A program without types may have left them out. */
+function backupsOf({ backups }: OrganisationRequest): BackupRequest | undefined {
+  if (backups === false) return undefined
+  if (backups) return backups
+  throw new UsageError(
+    'backups',
+    'without them, the keys of a member are lost with its machine; pass { destination }, or false to do without',
+  )
+}
+
+/** Throws `CLI_USAGE` for an invalid name or title, and `CLI_OUTPUT_EXISTS` if the folder exists. */
+export function assertNewOrganisation(
+  request: Pick<OrganisationRequest, 'folder' | 'name' | 'displayName' | 'origin'>,
+): void {
+  const { folder, name, origin } = request
+  const displayName = displayNameOf(request)
   if (!isName(name)) throw new UsageError(name, `${NAME_RULE}. A display name may contain spaces`)
   if (displayName !== undefined && !isDisplayName(displayName))
     throw new UsageError('--display-name', DISPLAY_NAME_RULE)

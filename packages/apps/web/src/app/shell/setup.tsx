@@ -5,7 +5,7 @@ import type { SetupState } from '../../server/setup.ts'
 import { askServer, memberOf } from '../net/server.ts'
 import { Button } from '../parts/buttons.tsx'
 import { EntryTitle, type LanguageProps } from '../parts/entry-title.tsx'
-import { Form, type FormValues, InputField, SelectField } from '../parts/form.tsx'
+import { Checkbox, Form, InputField, SelectField } from '../parts/form.tsx'
 import { InvitationText } from '../parts/invitations.tsx'
 import { Field, Loading } from '../parts/layout.tsx'
 import { useLanguage, useText } from '../state/language.ts'
@@ -97,6 +97,8 @@ function Progress({ phrase = '', digits = '' }: Pick<SetupState, 'phrase' | 'dig
   )
 }
 
+type SetupFields = Readonly<Record<string, FormDataEntryValue | boolean>>
+
 function SetupForms({
   start,
   isHidden,
@@ -105,9 +107,9 @@ function SetupForms({
   readonly isHidden: boolean
 }) {
   const t = useText()
-  const create = ({ fields: { suite, ...fields } }: FormValues): Promise<void> =>
+  const create = ({ suite, ...fields }: SetupFields): Promise<void> =>
     start({ kind: 'create', ...fields, isGuomi: suite === 'guomi' })
-  const join = ({ fields }: FormValues): Promise<void> => start({ kind: 'join', ...fields })
+  const join = (fields: SetupFields): Promise<void> => start({ kind: 'join', ...fields })
   return (
     <div class="setup-forms" hidden={isHidden}>
       <SetupForm title={t('createAlliance')} button={t('create')} onSend={create}>
@@ -136,20 +138,33 @@ function SetupForms({
 function SetupForm(props: {
   readonly title: string
   readonly button: string
-  readonly onSend: (values: FormValues) => Promise<void>
+  readonly onSend: (fields: SetupFields) => Promise<void>
   readonly children: ComponentChildren
 }) {
   const t = useText()
   const { title, button, onSend, children } = props
+  const [isWithoutBackups, setWithoutBackups] = useState(false)
   return (
     <section class="decision" aria-label={title}>
       <h2>{title}</h2>
-      <Form class="stack" onSend={onSend}>
+      <Form class="stack" onSend={({ fields }) => onSend({ ...fields, isWithoutBackups })}>
         {children}
         <InputField label={t('displayName')} hint={t('displayNameHint')} name="displayName" />
         <Field label={t('backupTo')} hint={t('backupToHint')}>
-          <input name="backupTo" autoComplete="off" autoCapitalize="none" />
+          <input
+            name="backupTo"
+            autoComplete="off"
+            autoCapitalize="none"
+            required
+            disabled={isWithoutBackups}
+          />
         </Field>
+        <Checkbox
+          isTick
+          text={t('withoutBackups')}
+          checked={isWithoutBackups}
+          onChange={(event) => setWithoutBackups(event.currentTarget.checked)}
+        />
         <Field label={t('ownTrustee')} hint={t('ownTrusteeHint')}>
           <input name="trustee" autoComplete="off" autoCapitalize="none" />
         </Field>

@@ -107,9 +107,10 @@ export const ALLIANCE_TEXTS = {
     '在恢复文件丢失时提供帮助的成员；它与多数银行联手也能拿走你的名称和资金。不填写则没有受托人，没有备份时由监管方暂代',
   ],
   backupTo: ['Destination of backups', '备份位置'],
-  backupToHint: [
-    'a folder on another disk, or a bucket; without it, the keys are lost with this machine',
-    '另一块磁盘上的目录，或存储桶；不填写则密钥会随本机一起丢失',
+  backupToHint: ['a folder on another disk, or a bucket', '另一块磁盘上的目录，或存储桶'],
+  withoutBackups: [
+    'Without backups: the keys are lost with this machine',
+    '不做备份：密钥会随本机一起丢失',
   ],
   keepRecoveryFile: [
     'Write this passphrase down now: it is stored nowhere. Keep it and the file {file} away from this machine. After any loss, "bcos-ts recover" needs both.',

@@ -44,9 +44,9 @@ const consoleError = (machine: Machine, commands: string) =>
 /** The alliance has no group for business, and no voting accounts. */
 async function foundAlliance(): Promise<void> {
   await clearSite()
-  await bank.must(`alliance create bank ${bank.place}`)
+  await bank.must(`alliance create bank ${bank.place} --without-backups`)
   const [invitation] = invitationsIn(await bank.must('alliance invite rival'))
-  const joining = rival.begin(`alliance join ${invitation} ${rival.place}`)
+  const joining = rival.begin(`alliance join ${invitation} ${rival.place} --without-backups`)
   await eventually(async () => expect(joining.text).toContain('Your words: '))
   const words = /Your words: (.*)/.exec(joining.text)?.[1]
   expect(await outputOf(bank, `approve rival ${words}`)).toContain('rival is a member.')

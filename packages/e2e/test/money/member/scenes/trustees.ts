@@ -37,7 +37,10 @@ export const TRUSTEES = {
     const said = await bank.must(`alliance create bank ${partners} ${bank.place} ${bank.backups}`)
     const [ofRegulator = '', ofSupplier = ''] = invitationsIn(said)
     expect(
-      await errorOf(first, `alliance join ${ofSupplier} ${first.place} --trustee adit`),
+      await errorOf(
+        first,
+        `alliance join ${ofSupplier} ${first.place} --without-backups --trustee adit`,
+      ),
     ).toContain('audit, which has not joined yet')
     await admit(first, { name: 'supplier', invitation: `${ofSupplier} --trustee audit` }, [bank])
     await admit(regulator, { name: 'audit', invitation: ofRegulator }, [bank])

@@ -21,7 +21,7 @@ export async function voteIn(
 ): Promise<boolean> {
   const [invitation] = invitationsIn((await world.rival.run(`alliance invite ${invite}`)).text)
   if (invitation === undefined) return false
-  const joining = machine.begin(`alliance join ${invitation} ${machine.place}`)
+  const joining = machine.begin(`alliance join ${invitation} ${machine.place} --without-backups`)
   await approveJoin(joining, invite.split(' ')[0]!, voters)
   await within(10, () => joining.hasEnded)
   world.trace(`  ${machine.name}: ${joining.text}`)
