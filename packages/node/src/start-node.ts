@@ -226,6 +226,12 @@ interface ClientServers {
   readonly listener: TlsListener
 }
 
+/** Whether SDKs of other agencies are refused. Without such agencies, `ca.crt` alone decides on RSA certificates (protocol/channel §5). */
+function checksAgency({ config, channel }: NodeFiles): boolean {
+  const hasOthers = !config.chain.isRsaChannel || channel.otherAgencies !== undefined
+  return config.certificates.checkIssuer && hasOthers
+}
+
 /** Creates the servers for clients. They start last and stop first, because they depend on everything else. */
 function createServers(
   files: NodeFiles,
@@ -237,14 +243,7 @@ function createServers(
   // The certificates in use, which a signal can replace.
   const used = { node: files.node, channel: files.channel }
   const listener = new TlsListener(
-    {
-      ...config.rpc.channel,
-      ...files.channel,
-      // Without other agencies, `ca.crt` alone decides on RSA certificates, as on a C++ node (protocol/channel §5).
-      isAgencyChecked:
-        config.certificates.checkIssuer &&
-        (!config.chain.isRsaChannel || files.channel.otherAgencies !== undefined),
-    },
+    { ...config.rpc.channel, ...files.channel, isAgencyChecked: checksAgency(files) },
     { logger },
   )
   const sdkLists = new SdkAllowLists()

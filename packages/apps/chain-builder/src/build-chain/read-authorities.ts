@@ -168,7 +168,7 @@ async function otherChannelAuthorities(
   const found = existsSync(list) ? [...(await readCertificates(list))] : []
   const parent = resolve(folder, '..', '..')
   const chain = await chainKeyOf(dirname(folder))
-  for (const name of (await readdir(parent).catch(() => [])).toSorted()) {
+  for (const name of (await readdir(parent).catch((): string[] => [])).toSorted()) {
     const file = join(parent, name, 'channel', 'ca.crt')
     if (existsSync(file) && (await chainKeyOf(join(parent, name))) === chain)
       found.push(await readCertificate(file))
