@@ -69,24 +69,7 @@ export function addExtension(context: CommandContext): void {
         self.getOptionValueSource('output') !== 'default',
       ),
     )
-  extension
-    .command('sign <file>')
-    .description('add the signature of a running node, or of a member of the committee')
-    .option('--node <folder>', 'folder of the node')
-    .option('--account <file>', 'key of the member')
-    .option(...PASSWORD)
-    .option(...ENCODING)
-    .option(...RPC)
-    .option(...TOKEN_FILE)
-    .option(...CA_FILE)
-    .option(...YES)
-    .action(async (file: string, options: VoteOptions) =>
-      ((await namesGovernors(file)) ? signGovernors : signProposal)(
-        file,
-        { ...options, ...(options.node !== undefined && { node: nodeFolderOf(options.node) }) },
-        terminal,
-      ),
-    )
+  addSign({ ...context, program: extension })
   addPreview({ ...context, program: extension })
   addAdopt({ ...context, program: extension })
   for (const isSent of [false, true]) {
@@ -137,6 +120,27 @@ async function propose(
   }
   await proposeExtension(name, options)
   terminal.print(`Made ${options.output}. Next: bcos-ts extension sign`)
+}
+
+function addSign({ program: extension, terminal }: CommandContext): void {
+  extension
+    .command('sign <file>')
+    .description('add the signature of a running node, or of a member of the committee')
+    .option('--node <folder>', 'folder of the node')
+    .option('--account <file>', 'key of the member')
+    .option(...PASSWORD)
+    .option(...ENCODING)
+    .option(...RPC)
+    .option(...TOKEN_FILE)
+    .option(...CA_FILE)
+    .option(...YES)
+    .action(async (file: string, options: VoteOptions) =>
+      ((await namesGovernors(file)) ? signGovernors : signProposal)(
+        file,
+        { ...options, ...(options.node !== undefined && { node: nodeFolderOf(options.node) }) },
+        terminal,
+      ),
+    )
 }
 
 function addAdopt({ program: extension, terminal, action }: CommandContext): void {
