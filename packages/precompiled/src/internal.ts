@@ -4,7 +4,8 @@
  */
 export * from './index.ts'
 export { type VotedFunction, votedFunctionsOf } from './closed-group/voted-functions.ts'
-export { VOTE_LIFETIME_BLOCKS, votesNeeded } from './closed-group/votes.ts'
+export { votesNeeded } from './closed-group/votes.ts'
+export { VOTE_LIFETIME_BLOCKS } from './vote-time.ts'
 export { warningOfSharedTables } from './custom/shared-tables.ts'
 export { hiddenClaimReader } from './hidden/claims.ts'
 export { newRow, putRow } from './contracts/rows.ts'

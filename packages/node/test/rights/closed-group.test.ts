@@ -298,68 +298,76 @@ it('a closed group whose members agreed on all votes needs them all, except that
   expect(await group.send(a, setMember(b, 'none'))).toBe(voteCounted)
 })
 
-it('a closed group gives the same blocks in lanes as serially', async () => {
-  const everybody = [a, b, c, regulator, app, stranger]
-  const party = fc.constantFrom(...everybody)
-  const call = fc.oneof(
-    fc
-      .tuple(party, fc.constantFrom('sealer', 'leaving', 'observer', 'none'))
-      .map(([who, role]) => setMember(who, role)),
-    fc
-      .tuple(party, fc.constantFrom('write', 'vote', 'none'))
-      .map(([who, right]) => setAccount(who, right)),
-    fc.constantFrom('5', '6').map(setLimit),
-    fc.nat(3).map((user): Call => [native('5002'), 'userSave(string,uint256)', `u${user}`, 1]),
-  )
-  const act = fc.tuple(fc.shuffledSubarray(everybody, { minLength: 1, maxLength: 3 }), call)
-  const blocks = await fc.sample(fc.array(act, { minLength: 3, maxLength: 6 }), {
-    numRuns: 16,
-    seed: 7,
-  })
-  const { standard: suite } = suites
-  const storage = createMemoryStorage()
-  await storage.start()
-  const pool = inlineLanes(
-    {
-      suite,
-      openTables: (parentNumber) => createBlockTables({ storage, parentNumber, hash: suite.hash }),
-      accounts: tableAccountState(suite.hash),
-      ...chainContracts(suites),
-      vm: createInterpreter({ hash: suite.hash, isFreeStorage: false }),
-      isFreeStorage: false,
-      hashOf: () => undefined,
-    },
-    () => [1, 2, 0, 1, 2, 0, 1, 2, 0, 1, 2],
-  )
-  const parallel = {
-    pool,
-    now: () => 0,
-    overhead: { segment: 0, transaction: 0 },
-    payoff: { mayTry: () => true, note: () => {} },
-    profile: {
-      costOf: () => 100,
-      noteCost: () => {},
-      mayRunBeside: () => true,
-      noteConflict: () => {},
-    },
-  }
-  const serial = await ClosedChain.open({ sealers: [a, b, c] })
-  const lanes = await ClosedChain.open({ sealers: [a, b, c], storage, parallel })
-  const results = new Set<unknown>()
-  for (const acts of blocks) {
-    const transactions = acts.flatMap(([all, what]) =>
-      all.map((by) => serial.transaction(by, what)),
+it.each([
+  ['by blocks', []],
+  ['by time', ['safe_rules', 'safe_rules_2']],
+] as const)(
+  'a closed group whose votes end %s gives the same blocks in lanes as serially',
+  async (_, extensions) => {
+    const everybody = [a, b, c, regulator, app, stranger]
+    const party = fc.constantFrom(...everybody)
+    const call = fc.oneof(
+      fc
+        .tuple(party, fc.constantFrom('sealer', 'leaving', 'observer', 'none'))
+        .map(([who, role]) => setMember(who, role)),
+      fc
+        .tuple(party, fc.constantFrom('write', 'vote', 'none'))
+        .map(([who, right]) => setAccount(who, right)),
+      fc.constantFrom('5', '6').map(setLimit),
+      fc.nat(3).map((user): Call => [native('5002'), 'userSave(string,uint256)', `u${user}`, 1]),
     )
-    const receipts = await serial.mine(transactions)
-    expect(await lanes.mine(transactions)).toEqual(receipts)
-    for (const receipt of receipts) results.add(serial.resultOf(receipt))
-  }
-  expect(lanes.chain.store.headHash()).toEqual(serial.chain.store.headHash())
-  expect(pool.jobs()).toBeGreaterThan(10)
-  expect([...results]).toEqual(
-    expect.arrayContaining([0, 1, voteCounted, expect.stringMatching(NOT_REGISTERED)]),
-  )
-})
+    const act = fc.tuple(fc.shuffledSubarray(everybody, { minLength: 1, maxLength: 3 }), call)
+    const blocks = await fc.sample(fc.array(act, { minLength: 3, maxLength: 6 }), {
+      numRuns: 16,
+      seed: 7,
+    })
+    const { standard: suite } = suites
+    const storage = createMemoryStorage()
+    await storage.start()
+    const pool = inlineLanes(
+      {
+        suite,
+        openTables: (parentNumber) =>
+          createBlockTables({ storage, parentNumber, hash: suite.hash }),
+        accounts: tableAccountState(suite.hash),
+        ...chainContracts(suites),
+        vm: createInterpreter({ hash: suite.hash, isFreeStorage: false }),
+        isFreeStorage: false,
+        hashOf: () => undefined,
+      },
+      () => [1, 2, 0, 1, 2, 0, 1, 2, 0, 1, 2],
+    )
+    const parallel = {
+      pool,
+      now: () => 0,
+      overhead: { segment: 0, transaction: 0 },
+      payoff: { mayTry: () => true, note: () => {} },
+      profile: {
+        costOf: () => 100,
+        noteCost: () => {},
+        mayRunBeside: () => true,
+        noteConflict: () => {},
+      },
+    }
+    const serial = await ClosedChain.open({ sealers: [a, b, c], extensions })
+    const lanes = await ClosedChain.open({ sealers: [a, b, c], extensions, storage, parallel })
+    const results = new Set<unknown>()
+    for (const acts of blocks) {
+      for (const one of [serial, lanes]) one.timestamp += 3n * 86_400_000n
+      const transactions = acts.flatMap(([all, what]) =>
+        all.map((by) => serial.transaction(by, what)),
+      )
+      const receipts = await serial.mine(transactions)
+      expect(await lanes.mine(transactions)).toEqual(receipts)
+      for (const receipt of receipts) results.add(serial.resultOf(receipt))
+    }
+    expect(lanes.chain.store.headHash()).toEqual(serial.chain.store.headHash())
+    expect(pool.jobs()).toBeGreaterThan(10)
+    expect([...results]).toEqual(
+      expect.arrayContaining([0, 1, voteCounted, expect.stringMatching(NOT_REGISTERED)]),
+    )
+  },
+)
 
 it(
   'a closed group on its own thread refuses an unregistered account',

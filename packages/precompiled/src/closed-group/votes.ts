@@ -7,6 +7,8 @@ import { type Address, type ClosedGroup, ResultCode, rightsKey } from '@bcos-ts/
 import type { NativeFrame } from '../framework/declaration.ts'
 import { refuse } from '../framework/refusal.ts'
 import { hasOwnership } from '../ownership.ts'
+import { hasSafeRules2 } from '../safe-rules.ts'
+import { adoptionOf, endOfNewVote, isInTime, VOTE_LIFETIME_BLOCKS } from '../vote-time.ts'
 import {
   joinList,
   readGroup,
@@ -17,8 +19,8 @@ import {
   writeValue,
 } from './stored.ts'
 
-/** A vote ends after this many blocks. */
-export const VOTE_LIFETIME_BLOCKS = 10_000
+/** With `safe_rules_2`, a stored vote has this word and its last time in place of its block. */
+const UNTIL = 'until'
 /** The result of the vote that completes a decision. */
 export const DECIDED = 1
 
@@ -57,9 +59,10 @@ export function vote(call: Frame, group: ClosedGroup, ballot: Ballot): number | 
   const proposal = hashOf(call, ballot.proposal)
   const votes = openVotes(call, group, key)
   const isRepeated = ballot.voters.every((voter) => votes.get(voter)?.proposal === proposal)
+  const term = hasSafeRules2(call.tables) ? UNTIL + endOfNewVote(call) : String(call.blockNumber)
   for (const voter of ballot.voters) {
     const account = voter !== call.origin && hasOwnership(call.tables) ? call.origin : undefined
-    votes.set(voter, { proposal, block: call.blockNumber, account })
+    votes.set(voter, { proposal, term, account })
   }
   const count = [...votes.values()].filter((one) => one.proposal === proposal).length
   if (count >= votesNeeded(group, ballot.concerned)) {
@@ -92,7 +95,8 @@ export function votesNeeded(group: ClosedGroup, concerned: Address | undefined):
 
 interface Vote {
   readonly proposal: string
-  readonly block: number
+  /** What says how long the vote counts: its block, or `UNTIL` and a time. */
+  readonly term: string
   /** With the extension `ownership`: the registered account that has voted for the member. */
   readonly account: Address | undefined
 }
@@ -103,22 +107,30 @@ type Votes = Map<Address, Vote>
  * The stored votes on a subject that still count: without expired votes, those of members that no longer seal, and those of accounts that
  * may no longer vote.
  */
-function openVotes({ tables, blockNumber }: Frame, group: ClosedGroup, key: string): Votes {
+function openVotes(call: Frame, group: ClosedGroup, key: string): Votes {
+  const { tables } = call
   const sealers = sealersOf(group)
   const votes: Votes = new Map()
-  for (const [member = '', proposal = '', since, account] of splitList(readValue(tables, key))) {
-    const block = Number(since)
-    const isOpen = sealers.includes(member) && blockNumber - block < VOTE_LIFETIME_BLOCKS
+  for (const [member = '', proposal = '', term = '', account] of splitList(
+    readValue(tables, key),
+  )) {
+    const isOpen = sealers.includes(member) && !hasExpired(call, term)
     const right = account && rightsIn(readValue(tables, rightsKey(account))).get(member)
     if (isOpen && (account === undefined || right === 'vote'))
-      votes.set(member, { proposal, block, account })
+      votes.set(member, { proposal, term, account })
   }
   return votes
 }
 
+function hasExpired(call: Frame, term: string): boolean {
+  if (term.startsWith(UNTIL)) return !isInTime(call, Number(term.slice(UNTIL.length)))
+  const { block = call.blockNumber, endMs = Infinity } = adoptionOf(call.tables) ?? {}
+  return block - Number(term) >= VOTE_LIFETIME_BLOCKS || !isInTime(call, endMs)
+}
+
 function writeVotes({ tables }: Frame, key: string, votes: Votes): void {
-  const items = Array.from(votes, ([member, { proposal, block, account }]) =>
-    account === undefined ? [member, proposal, block] : [member, proposal, block, account],
+  const items = Array.from(votes, ([member, { proposal, term, account }]) =>
+    account === undefined ? [member, proposal, term] : [member, proposal, term, account],
   )
   writeValue(tables, key, joinList(items))
 }

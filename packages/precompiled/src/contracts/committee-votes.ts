@@ -1,18 +1,17 @@
 /**
  * Weighted votes of a committee. They are stored until they are used or expire (protocol/system-contracts §9). Members are identified
- * by their addresses with `0x`.
+ * by their addresses with `0x`. With `safe_rules_2`, the column `block_limit` has the last time of a vote in ms, instead of its last block.
  * @module
  */
 import type { ByteText } from '@bcos-ts/common'
 import { type Address, ResultCode, SystemTableName } from '@bcos-ts/protocol/internal'
 import type { Governors } from '@bcos-ts/protocol/internal/groups'
-import type { Entry, StateTables, Table, TableDefinition } from '@bcos-ts/protocol/ports'
+import type { Condition, Entry, StateTables, Table, TableDefinition } from '@bcos-ts/protocol/ports'
 import type { NativeFrame } from '../framework/declaration.ts'
+import { hasSafeRules2 } from '../safe-rules.ts'
+import { adoptionOf, endOfNewVote, isInTime, VOTE_LIFETIME_BLOCKS } from '../vote-time.ts'
 import { accessTable, isCommitteeMember, ownersOf, prefixed } from './access-rows.ts'
 import { fieldOf, firstRow, newRow, ownTable, where } from './rows.ts'
-
-/** Votes are valid for this number of blocks. */
-const VOTE_LIFETIME_BLOCKS = 10_000
 
 const DEFINITION: TableDefinition = {
   name: '_sys_committee_votes_',
@@ -58,8 +57,23 @@ function votesTable(tables: StateTables): Table {
   return table
 }
 
+/** The stored votes on a subject. With `safe_rules_2`, each has a time as its limit, and those that expired before the adoption are left out. */
 export function votesFor(tables: StateTables, key: ByteText): readonly Entry[] {
-  return votesTable(tables).select(key)
+  const rows = votesTable(tables).select(key)
+  if (!hasSafeRules2(tables)) return rows
+  return rows.flatMap((row) => {
+    const endMs = endOf(tables, row)
+    const fields = { value: fieldOf(row, 'value'), origin: fieldOf(row, 'origin') }
+    return endMs < 0 ? [] : newRow(tables, { ...fields, block_limit: String(endMs) })
+  })
+}
+
+/** With `safe_rules_2`: the last time at which a vote counts, or −1 for one that expired before the adoption. */
+function endOf(tables: StateTables, row: Entry): number {
+  const [limit, adoption] = [Number(fieldOf(row, 'block_limit')), adoptionOf(tables)]
+  // Each block is at least 1 ms later than its parent, so the time of a later vote is above every last block of an earlier one.
+  if (adoption === undefined || limit >= adoption.block + VOTE_LIFETIME_BLOCKS) return limit
+  return limit >= adoption.block ? adoption.endMs : -1
 }
 
 /** The fraction of all weights that a proposal must exceed. */
@@ -127,21 +141,34 @@ export function voteOfTwo(call: NativeFrame, proposal: Proposal, apply: () => nu
   return vote(call, { ...proposal, votersMin: 2 }, apply)
 }
 
-function castVote({ tables, origin, blockNumber }: NativeFrame, { key, value }: Proposal): void {
+function castVote(call: NativeFrame, { key, value }: Proposal): void {
+  const { tables, origin, blockNumber } = call
   const table = votesTable(tables)
   const voter = prefixed(origin)
-  const parent = blockNumber - 1
-  const limit = String(parent + VOTE_LIFETIME_BLOCKS)
-  const row = newRow(tables, { value, origin: voter, block_limit: limit })
+  const limit = hasSafeRules2(tables) ? endOfNewVote(call) : blockNumber - 1 + VOTE_LIFETIME_BLOCKS
+  const row = newRow(tables, { value, origin: voter, block_limit: String(limit) })
   const own = where(tables, 'origin', voter)
   if (table.select(key, own).length > 0) {
     table.update(key, row, { condition: own, writer: undefined })
   } else {
     table.insert(key, row, undefined)
   }
+  for (const condition of expiredVotes(call, key))
+    table.remove(key, { condition, writer: undefined })
+}
+
+/** Conditions that together select the expired votes on a subject. */
+function expiredVotes(call: NativeFrame, key: ByteText): readonly Condition[] {
+  const { tables, blockNumber } = call
+  if (hasSafeRules2(tables)) {
+    return votesTable(tables)
+      .select(key)
+      .filter((row) => !isInTime(call, endOf(tables, row)))
+      .map((row) => where(tables, 'origin', fieldOf(row, 'origin')))
+  }
   const expired = tables.newCondition()
-  expired.le('block_limit', String(parent))
-  table.remove(key, { condition: expired, writer: undefined })
+  expired.le('block_limit', String(blockNumber - 1))
+  return [expired]
 }
 
 /** The weights and the threshold before this block, or the owner without a committee. It opens no table. */
@@ -186,7 +213,8 @@ function isCarried(
     total += weight
   }
   const counted = where(tables, 'value', value)
-  counted.ge('block_limit', String(blockNumber))
+  // With `safe_rules_2`, the vote that has just been cast has removed all expired ones.
+  if (!hasSafeRules2(tables)) counted.ge('block_limit', String(blockNumber))
   const given = table
     .select(key, counted)
     .flatMap((one) => weights.get(fieldOf(one, 'origin')) ?? [])

@@ -5,6 +5,8 @@
 
 /** How long votes and proposals last by default: seven days. */
 export const VOTE_LIFETIME_MS: number = 7 * 86_400_000
+/** The setting with the time of the block in which a running group has adopted `safe_rules_2`, in ms since 1970. */
+export const TIMED_VOTES_KEY = 'timed_votes_since'
 /** The `lastBlock` of a period that only ends by time. */
 export const NO_LAST_BLOCK: number = 10 ** 15 - 1
 

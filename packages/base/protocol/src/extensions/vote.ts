@@ -50,6 +50,12 @@ export function proposalFieldsOf(
   return { ...(names.has('direct_calls') && { hasDirectCalls: true }), ...extensionListsOf(names) }
 }
 
+/** The extensions that a release must know to read a proposal. Periods with a time came with `safe_rules_2`. */
+export function extensionsToKnow(proposal: ExtensionProposal): readonly ExtensionName[] {
+  const ofPeriod = proposal.untilMs === undefined ? [] : (['safe_rules_2'] as const)
+  return [proposal.name, ...extensionsOf(proposal), ...ofPeriod]
+}
+
 /** As one line that people can read, such as `ethereum=7001 in a block from 0 to 5000`. */
 export function encodeExtensionProposal(proposal: ExtensionProposal): string {
   const { name, value } = proposal

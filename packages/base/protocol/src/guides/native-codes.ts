@@ -335,7 +335,7 @@ export const nativeCodeGuide: Readonly<Record<keyof typeof ResultCode, ErrorGuid
   voteCounted: contractHelp(
     'The group is closed, so the call is a vote. It is stored, and the decision needs more votes.',
     'functions that change settings, permissions, frozen states or members of a closed group',
-    'In an alliance, the other sealers find it with "bcos-ts approve". Elsewhere they send the same call. The last vote within 10000 blocks carries it out.',
+    'In an alliance, the other sealers find it with "bcos-ts approve". Elsewhere they send the same call. The last vote carries it out. A vote counts for seven days, or for 10,000 blocks in a group without `safe_rules_2`.',
   ),
   voteRepeated: contractHelp(
     'The group is closed, and the member of the signer has voted for this call already.',

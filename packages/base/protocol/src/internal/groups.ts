@@ -26,10 +26,12 @@ export {
 export { hasOnlyBcosTs } from '../extensions/only-bcos-ts.ts'
 export {
   type BlockAt,
+  encodePeriod,
   isAfterPeriod,
   isInPeriod,
   NO_LAST_BLOCK,
   type Period,
+  TIMED_VOTES_KEY,
   VOTE_LIFETIME_MS,
 } from '../extensions/period.ts'
 export {
@@ -53,7 +55,7 @@ export {
   missingExtensions,
   optionalExtensions,
 } from '../extensions/table.ts'
-export { proposalFieldsOf } from '../extensions/vote.ts'
+export { extensionsToKnow, proposalFieldsOf } from '../extensions/vote.ts'
 export {
   actingAccount,
   encodeOwnership,

@@ -2,7 +2,7 @@ import { to0x } from '@bcos-ts/common'
 import { type Block, sortNodeIds } from '@bcos-ts/protocol/internal'
 import { type BlockParts, recoverSendersNow } from '@bcos-ts/protocol/internal/codecs'
 import { ETHEREUM_CHAIN_ID_KEY, GAS_PRICE_KEY } from '@bcos-ts/protocol/internal/ethereum'
-import { OWNER_KEY, REPLACED_KEY } from '@bcos-ts/protocol/internal/groups'
+import { OWNER_KEY, REPLACED_KEY, TIMED_VOTES_KEY } from '@bcos-ts/protocol/internal/groups'
 import type { JsonObject } from '@bcos-ts/protocol/internal/json'
 /**
  * Methods about a group and its blocks (protocol/json-rpc §6, §11).
@@ -29,6 +29,7 @@ const READABLE_CONFIG: ReadonlySet<string> = new Set([
   GAS_PRICE_KEY,
   OWNER_KEY,
   REPLACED_KEY,
+  TIMED_VOTES_KEY,
 ])
 
 /** The number of a block that exists, or `RPC_BLOCK_NUMBER_NOT_FOUND`. */
