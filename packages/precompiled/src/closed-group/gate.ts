@@ -26,6 +26,7 @@ import { readArgument } from '../framework/decode-arguments.ts'
 import { argumentBytes, SELECTOR_BYTES } from '../framework/dispatch.ts'
 import { nameGovernors } from '../governors-vote.ts'
 import { committedValues, hasOwnership } from '../ownership.ts'
+import { noteAdoption } from '../vote-time.ts'
 import { readValue, writeGroup } from './stored.ts'
 import { successorCallIn } from './successors.ts'
 
@@ -105,8 +106,11 @@ export class Gate implements GroupGate {
 
   close(input: Uint8Array): boolean {
     const signed = signedTextIn(this.#context, input)
-    if (signed !== undefined)
-      return enableExtension(this.#context, signed) || nameGovernors(this.#context, signed)
+    if (signed !== undefined) {
+      const isDone = enableExtension(this.#context, signed) || nameGovernors(this.#context, signed)
+      if (isDone) noteAdoption(this.#context)
+      return isDone
+    }
     const group = this.isClosed ? undefined : this.#signedGroup(input)
     const { tables } = this.#context
     // An earlier transaction of this block may have closed the group.
