@@ -15,8 +15,10 @@ export interface GovernanceMember {
 /** An open vote. */
 export interface Vote {
   readonly voter: string
-  /** Last block in which the vote is valid. */
+  /** Last block in which the vote is valid. In a group with `safe_rules_2`, it is the time of `expiresAt` in ms, which no block number reaches. */
   readonly blockLimit: number
+  /** In a group with `safe_rules_2`: the last time at which the vote is valid, in ISO 8601. */
+  readonly expiresAt?: string
 }
 
 /** The open votes about one account: to add it to the committee, to remove it, or to change its weight. */
@@ -35,6 +37,9 @@ export interface AccountStatus {
   /** Text of the node. */
   readonly text: string
 }
+
+/** A vote's limit from this number on is a time: it is the year 2001 in ms, and 3,000 years of ten blocks a second. */
+const TIME_MIN = 10 ** 12
 
 const WORDS: readonly (readonly [string, AccountState])[] = [
   ['frozen', 'frozen'],
@@ -179,7 +184,9 @@ function readMember(method: string, value: unknown): GovernanceMember {
 
 function readVote(method: string, value: unknown): Vote {
   const json = new JsonReader(method, value)
-  return { voter: json.text('voter'), blockLimit: json.number('block_limit') }
+  const [voter, blockLimit] = [json.text('voter'), json.number('block_limit')]
+  const expiresAt = blockLimit < TIME_MIN ? null : new Date(blockLimit).toJSON()
+  return { voter, blockLimit, ...(expiresAt !== null && { expiresAt }) }
 }
 
 function readWeightVote(method: string, value: unknown): Vote & { readonly weight: string } {
