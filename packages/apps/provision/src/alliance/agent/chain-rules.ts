@@ -126,10 +126,8 @@ export class ChainRules implements GroupRules {
    * Simulates a call without sending a transaction. Throws if it would be refused, and resolves with whether it would
    * change anything.
    */
-  async check(group: number, [to, signature, ...values]: Call): Promise<boolean> {
-    const contract = new NativeContract(this.#userOf(group), to)
-    const output = await contract.readOutput({ signature, values })
-    return isAccepted(group, output.length === 0 ? 0 : Number(decodeAbi(['int256'], output)[0]))
+  async check(group: number, call: Call): Promise<boolean> {
+    return isAccepted(group, await this.#simulate(group, call))
   }
 
   async signClosing(group: number, closed: ClosedGroup): Promise<string> {
@@ -195,11 +193,11 @@ export class ChainRules implements GroupRules {
 
   retire(group: number, account: string, successor: string = ZERO_ADDRESS): Promise<void> {
     const signature = 'retireAccount(address,address)'
-    return this.#change(group, [GROUP_MEMBERS_ADDRESS, signature, `0x${account}`, `0x${successor}`])
+    return this.#vote(group, [GROUP_MEMBERS_ADDRESS, signature, `0x${account}`, `0x${successor}`])
   }
 
   release(group: number, account: string): Promise<void> {
-    return this.#change(group, [GROUP_MEMBERS_ADDRESS, 'releaseAccount(address)', `0x${account}`])
+    return this.#vote(group, [GROUP_MEMBERS_ADDRESS, 'releaseAccount(address)', `0x${account}`])
   }
 
   /** Calls a getter that returns a string. Returns `undefined` if the group lacks the extension that provides it. */
@@ -239,8 +237,25 @@ export class ChainRules implements GroupRules {
    * transaction would produce a block.
    */
   async #change(group: number, call: Call): Promise<void> {
-    if (!(await this.check(group, call))) return
-    const [to, signature, ...values] = call
+    if (await this.check(group, call)) await this.#write(group, call)
+  }
+
+  /**
+   * Sends a person's vote, also if the simulation finds it repeated. The simulation has the time of the last block, so
+   * in an idle group it still sees a vote that has expired.
+   */
+  async #vote(group: number, call: Call): Promise<void> {
+    const code = await this.#simulate(group, call)
+    if (code === ResultCode.voteRepeated || isAccepted(group, code)) await this.#write(group, call)
+  }
+
+  async #simulate(group: number, [to, signature, ...values]: Call): Promise<number> {
+    const contract = new NativeContract(this.#userOf(group), to)
+    const output = await contract.readOutput({ signature, values })
+    return output.length === 0 ? 0 : Number(decodeAbi(['int256'], output)[0])
+  }
+
+  async #write(group: number, [to, signature, ...values]: Call): Promise<void> {
     const { code } = await new NativeContract(this.#userOf(group), to).write({ signature, values })
     isAccepted(group, code)
   }

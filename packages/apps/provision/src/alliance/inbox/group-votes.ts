@@ -14,8 +14,16 @@ import {
   RefusedError,
   type VoteCount,
 } from '@bcos-ts/alliance/internal'
-import { bareHex, equalBytes, to0x, toHex, utf8 } from '@bcos-ts/common/internal'
-import { VOTE_LIFETIME_BLOCKS, votesNeeded } from '@bcos-ts/node/internal'
+import {
+  bareHex,
+  type Clock,
+  equalBytes,
+  systemClock,
+  to0x,
+  toHex,
+  utf8,
+} from '@bcos-ts/common/internal'
+import { votesNeeded } from '@bcos-ts/node/internal'
 import {
   decodeClosedGroup,
   errorCodeOf,
@@ -27,6 +35,7 @@ import { GroupSignature } from '@bcos-ts/protocol/internal/hidden'
 import { type Client, NativeContract, type NativeUser } from '@bcos-ts/sdk'
 import { shownValue } from './shown-value.ts'
 import { searchVotes, type SelectedFunction, type VoteTransaction } from './vote-transactions.ts'
+import { VoteWindow } from './vote-window.ts'
 
 /**
  * Marks a transaction, in its extra data, as the approval of an existing vote. If it is committed after the vote was
@@ -50,8 +59,9 @@ const REMEMBERED_MAX = 10_000
 
 /**
  * The account that votes. `member` is the organisation's id, needed only if `account` is not the organisation's own.
+ * `clock` tells the time of day, by which votes expire.
  */
-export type Voter = NativeUser & { readonly member?: string | undefined }
+export type Voter = NativeUser & { readonly member?: string | undefined; readonly clock?: Clock }
 
 export interface Call {
   readonly to: string
@@ -72,6 +82,8 @@ interface Sealers {
 
 interface Listing {
   readonly height: number
+  /** The last block whose votes have all expired. */
+  readonly lastExpired: number
   readonly sealers: Sealers
   readonly isDeclined: (transaction: string) => boolean
 }
@@ -83,6 +95,7 @@ export class GroupVotes {
   readonly #functions: readonly SelectedFunction[]
   /** The transactions that may be open votes, by the id of the other member that sent them, the oldest first. */
   readonly #entries = new Map<string, Set<Entry>>()
+  readonly #window: VoteWindow
   #searchedUpTo = 0
   #searching: Promise<void> | undefined
 
@@ -92,6 +105,7 @@ export class GroupVotes {
     this.#self = user.member ?? user.account.address
     this.#client = user.client
     this.#functions = functions
+    this.#window = new VoteWindow(user.client, user.clock ?? systemClock)
   }
 
   functionOf({ to, data }: Call): SelectedFunction | undefined {
@@ -103,8 +117,10 @@ export class GroupVotes {
 
   async open(isDeclined: Listing['isDeclined']): Promise<OpenVotes> {
     const height = await this.#client.getBlockNumber()
+    const lastExpired = await this.#window.lastExpired(height)
+    this.#searchedUpTo = Math.max(this.#searchedUpTo, lastExpired)
     await this.#searchInTime(height)
-    const listing = { height, sealers: await this.sealers(), isDeclined }
+    const listing = { height, lastExpired, sealers: await this.sealers(), isDeclined }
     const lists = await Promise.all(
       listing.sealers.ids.map((member) => this.#openOf(member, listing)),
     )
@@ -162,14 +178,13 @@ export class GroupVotes {
   async #search(height: number): Promise<void> {
     const sealers = await this.sealers()
     const members = new Map<string, readonly string[]>()
-    this.#searchedUpTo = Math.max(this.#searchedUpTo, height - VOTE_LIFETIME_BLOCKS)
     while (this.#searchedUpTo < height) {
       const range = [this.#searchedUpTo + 1, height] as const
       const { found, upTo } = await searchVotes(this.#client, this.#functions, range)
       for (const { sender } of found)
         if (!members.has(sender)) members.set(sender, await this.membersOf(sender, sealers))
       for (const one of found) this.#remember(one, members.get(one.sender) ?? [])
-      this.#searchedUpTo = upTo
+      this.#searchedUpTo = Math.max(this.#searchedUpTo, upTo)
     }
   }
 
@@ -195,21 +210,17 @@ export class GroupVotes {
         return { member, open: open.slice(0, ITEMS_PER_MEMBER).toReversed(), hasMore: true }
       if (entry.call === undefined) examined += 1
       const call = (entry.call ??= await this.#load(entry))
-      if (!call || seen.has(call.key) || entry.block + VOTE_LIFETIME_BLOCKS <= listing.height) {
+      if (!call || seen.has(call.key) || entry.block <= listing.lastExpired) {
         entries.delete(entry)
         continue
       }
       seen.add(call.key)
-      if (call.isApproval || this.#hasJoined(entry) || listing.isDeclined(entry.hash)) continue
+      if (call.isApproval || listing.isDeclined(entry.hash)) continue
       const vote = await this.#examine({ entry, call, member }, listing)
       if (vote !== undefined) open.push({ entry, vote })
     }
     const hasMore = open.length > ITEMS_PER_MEMBER
     return { member, open: open.slice(0, ITEMS_PER_MEMBER).toReversed(), hasMore }
-  }
-
-  #hasJoined({ counted }: Entry): boolean {
-    return counted?.voters.includes(this.#self) === true
   }
 
   async #load({ hash }: Entry): Promise<Entry['call']> {
@@ -234,7 +245,8 @@ export class GroupVotes {
     const { voters } = entry.counted
     if (!voters.includes(member)) this.#entries.get(member)?.delete(entry)
     const called = this.functionOf(call)
-    if (called === undefined || !voters.includes(member) || this.#hasJoined(entry)) return undefined
+    if (called === undefined || !voters.includes(member) || voters.includes(this.#self))
+      return undefined
     const shown = called.argumentsOf(call.data).map((one) => [one.name, shownValue(one)] as const)
     return {
       transaction: entry.hash,
