@@ -128,16 +128,16 @@ describe('the inbox', () => {
 
 describe('a proposal of extensions in the log', () => {
   const [genesis, text] = ['ab'.repeat(32), 'documents=1 in a block from 1 to 9']
-  const signedBy = ({ suite, nodeKeys }: TestOrganisation) => [
-    toHex(suite.sign(extensionDigest(genesis, decodeExtensionProposal(text)!, suite), nodeKeys)),
+  const signedBy = ({ suite, nodeKeys }: TestOrganisation, signed = text) => [
+    toHex(suite.sign(extensionDigest(genesis, decodeExtensionProposal(signed)!, suite), nodeKeys)),
   ]
-  const proposal = (by: TestOrganisation) =>
+  const proposal = (by: TestOrganisation, proposed = text) =>
     ({
       kind: 'extensions',
       group: 1,
       genesis,
-      proposals: [text],
-      signatures: signedBy(by),
+      proposals: [proposed],
+      signatures: signedBy(by, proposed),
     }) as const
 
   it('takes only the signatures of the own node, and no repeated statement', () => {
@@ -156,5 +156,48 @@ describe('a proposal of extensions in the log', () => {
     expect(sign(c)).toMatch(/replaced/)
     // A release that ignores these notes must accept the same later ones.
     expect(notesOf(log.state).lastAt).toEqual(lastAt)
+  })
+
+  it.each([
+    'documents=1 in a block from 1 until 2027-01-17T08:00:00.000Z',
+    'safe_rules_2=1 in a block from 1 to 9',
+    'safe_rules=1 in a block from 1 to 9, with safe_rules_2',
+  ])('waits until every agent can read it, and then admits no older one: %s', (newer) => {
+    log.release = { revision: 11 }
+    log.admit(d, [a, b], true)
+    expect(log.post(a, proposal(a, newer))).toBe(
+      'the agents of these members must run a newer release first: d',
+    )
+    const { revisionMin } = log.state
+    expect(log.post(a, proposal(a))).toBeUndefined()
+    expect(log.state.revisionMin).toBe(revisionMin)
+
+    log.post(d, { kind: 'revision', revision: REVISION })
+    expect(log.post(a, proposal(a, newer))).toBeUndefined()
+    expect(log.ask(named('e'), log.invite(a, 'e'))).toMatch(/needs a newer release/)
+  })
+})
+
+describe('a new group', () => {
+  const extensionsOf = (name: string) => log.state.groups.get(name)?.extensions
+
+  it('has safe_rules_2 if all of its members know it', async () => {
+    log.release = { revision: 11 }
+    log.admit(d, [a, b])
+    await propose(a, 'newer', ['b'])
+    await propose(a, 'mixed', ['b', 'd'])
+    expect(extensionsOf('newer')?.slice(-2)).toEqual(['safe_rules', 'safe_rules_2'])
+    expect(extensionsOf('mixed')?.at(-1)).toBe('safe_rules')
+  })
+
+  it('does not get safe_rules_2 without safe_rules', () => {
+    const members = { sealers: [a.id, b.id], observers: [] }
+    log.post(a, {
+      kind: 'group',
+      name: 'odd',
+      ...members,
+      extensions: ['ownership', 'safe_rules_2'],
+    })
+    expect(extensionsOf('odd')).toEqual(['ownership'])
   })
 })

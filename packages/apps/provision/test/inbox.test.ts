@@ -1,7 +1,7 @@
 // @module-tag system
 import { REVISION } from '@bcos-ts/alliance/internal'
 import type { AgentControl } from '@bcos-ts/alliance/internal/agent'
-import { bareHex, concatBytes, fromHex, toHex, utf8 } from '@bcos-ts/common/internal'
+import { bareHex, concatBytes, fromHex, systemClock, toHex, utf8 } from '@bcos-ts/common/internal'
 import { createNodeSuites } from '@bcos-ts/crypto/node'
 import { controlOf, memoryOfInbox } from '@bcos-ts/fixtures/alliance/inboxes'
 import { TestLog, TestOrganisation } from '@bcos-ts/fixtures/alliance/organisations'
@@ -21,6 +21,9 @@ const all = [a, b, c, authority]
 const memories = new Map(all.map((one) => [one, memoryOfInbox()]))
 const controls = new Map<TestOrganisation, AgentControl>()
 const log = new TestLog()
+const DAY_MS = 86_400_000
+/** The clock of the agents. While it is ahead, the group looks to them as if it had been idle for so long. */
+const clock = { aheadMs: 0, nowMs: (): number => systemClock.nowMs() + clock.aheadMs }
 let members: Members
 
 const accountAt = ({ keys }: TestOrganisation) => accountOf(keys.secretKey, suite)
@@ -28,7 +31,7 @@ const at = (one: TestOrganisation): AgentControl => controls.get(one)!
 
 function startAgent(one: TestOrganisation): void {
   const { client, host } = members.of(one)
-  const user = { client, account: accountAt(one) }
+  const user = { client, account: accountAt(one), clock }
   const inbox = {
     nodeId: one.organisation.place.nodeId,
     votes: new ClosedGroupVotes(user, suites),
@@ -184,4 +187,54 @@ it('switches extensions on when all sealers have approved and the other nodes ha
     hidden_settlement: { isOn: true },
     documents: { isOn: true },
   })
+})
+
+it('shows when a proposal lapses, and then neither lists nor makes it', async () => {
+  const genesis = bareHex(await members.of(a).client.getBlockHashByNumber(0))
+  const proposals = ['table_owners=1 in a block from 1 until 2999-01-17T08:00:00.000Z']
+  const request = { group: 1, genesis, proposals }
+  const proposalsAt = async (one: TestOrganisation) =>
+    (await textsOf(one)).filter((text) => text.includes('to switch'))
+  await at(a).proposeExtensions(request)
+  expect(await proposalsAt(b)).toEqual([
+    'a proposes to switch table_owners on in group 1 for good, from block 1 on; the proposal lapses at 2999-01-17 08:00 UTC (1 of 3 votes: a).',
+  ])
+  clock.aheadMs = Date.UTC(2999, 0, 18) - systemClock.nowMs()
+  expect(await proposalsAt(b)).toEqual([])
+  await expect(at(a).proposeExtensions(request)).rejects.toThrow('cannot switch')
+  clock.aheadMs = 0
+})
+
+it('lists votes for seven days once the group has safe_rules_2, also if it makes no block', async () => {
+  const votesAt = async (one: TestOrganisation) =>
+    (await textsOf(one)).flatMap((text) => /"(earlier|later)"/.exec(text)?.[1] ?? [])
+  const { client } = members.of(a)
+  const genesis = bareHex(await client.getBlockHashByNumber(0))
+  const until = new Date(clock.nowMs() + 7 * DAY_MS).toISOString()
+  const proposals = [
+    `safe_rules=1 in a block from 1 until ${until}, with safe_rules_2`,
+    `safe_rules_2=1 in a block from 1 until ${until}`,
+  ]
+  await vote(b, 'earlier', '1')
+  clock.aheadMs = 8 * DAY_MS
+  expect(await votesAt(c)).toEqual(['earlier'])
+  clock.aheadMs = 0
+  await at(a).proposeExtensions({ group: 1, genesis, proposals })
+  for (const one of [b, c])
+    await approve(one, (await itemsOf(one)).find(({ kind }) => kind === 'extension')?.id)
+  for (const one of [authority, a]) await at(one).advanceExtensions()
+  expect(await client.getExtensions()).toMatchObject({ safe_rules_2: { isOn: true } })
+  const { blockNumber } = await vote(b, 'later', '1')
+  const endOf = async (block: number) =>
+    Number((await client.getBlockHeaderByNumber(block)).timestamp) + 7 * DAY_MS
+  for (const [nowMs, expected] of [
+    [await endOf(blockNumber - 1), ['earlier', 'later']],
+    [await endOf(blockNumber), ['later']],
+    [(await endOf(blockNumber)) + 1, []],
+  ] as const) {
+    clock.nowMs = () => nowMs
+    expect(await votesAt(c)).toEqual(expected)
+    startAgent(c)
+    expect(await votesAt(c)).toEqual(expected)
+  }
 })

@@ -240,6 +240,8 @@ it.skipIf(!hasEarlierRelease || process.platform !== 'linux').for(RELEASES)(
       await members[0]!.payList('bank-b')
       if (release >= '0.4.0') await adopt(members, 'own_mandates', ['business', '1'])
       else await adopt(members, 'asset_creators', ['business'])
+      // These groups lack `safe_rules` too, so the proposal brings both.
+      if (isRecent) await adopt(members, 'safe_rules_2', ['business', '1'])
     }
     await Promise.all([keepPaying(), disturb().finally(() => (load.isOn = false))])
     await until('every message has arrived', () => expected.every((one) => arrived.has(one)))

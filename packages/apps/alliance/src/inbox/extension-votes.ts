@@ -5,7 +5,7 @@
  */
 import { messageOf, SerialQueue } from '@bcos-ts/common/internal'
 import { decodeExtensionProposal } from '@bcos-ts/protocol/internal'
-import { extensionsOf } from '@bcos-ts/protocol/internal/groups'
+import { extensionsOf, type Period } from '@bcos-ts/protocol/internal/groups'
 import type { OwnState } from '../control/find-by-name.ts'
 import { RefusedError } from '../errors.ts'
 import { type AgreedGroup, agreedGroups } from '../log/agreed-group.ts'
@@ -13,7 +13,7 @@ import { proposedExtensions } from '../log/apply-extensions.ts'
 import type { ExtensionsProposed, ExtensionsSigned } from '../log/content.ts'
 import { additionalNodes, nameOf } from '../log/notes.ts'
 import type { AllianceState, ProposedExtensions } from '../log/state.ts'
-import { type InboxOutcome, phrase } from './item.ts'
+import { type InboxOutcome, type Phrase, phrase } from './item.ts'
 import type { ExtensionSwitch, Pending } from './ports.ts'
 
 /** A member's request to switch extensions on in a group. */
@@ -69,13 +69,11 @@ export class ExtensionVotes {
       const by = nameOf(state, proposed.by)
       const names = new Set(proposals.flatMap((one) => [one.name, ...extensionsOf(one)]))
       const chainId = proposals.find(({ name }) => name === 'ethereum')?.value
-      const first = String(Math.min(...proposals.map(({ firstBlock }) => firstBlock)))
-      const last = String(Math.max(...proposals.map(({ lastBlock }) => lastBlock)))
       items.push({
         key: `extensions ${id}`,
         kind: 'extension',
         phrases: [
-          phrase('switchOn', { by, group, names: [...names].join(', '), first, last }),
+          switchPhrase(proposals, { by, group, names: [...names].join(', ') }),
           ...(chainId === undefined ? [] : [phrase('chainId', { id: chainId })]),
         ],
         by,
@@ -155,6 +153,16 @@ export class ExtensionVotes {
     if (signers === undefined) this.#over.add(proposed.id)
     return signers
   }
+}
+
+/** Says what is proposed, and the widest period in which one of the signatures can be used. */
+function switchPhrase(periods: readonly Period[], values: Phrase['values']): Phrase {
+  const first = String(Math.min(...periods.map(({ firstBlock }) => firstBlock)))
+  const last = String(Math.max(...periods.map(({ lastBlock }) => lastBlock)))
+  const endMs = Math.max(...periods.map(({ untilMs = Infinity }) => untilMs))
+  if (endMs === Infinity) return phrase('switchOn', { ...values, first, last })
+  const until = new Date(endMs).toISOString().replace(/T(\d\d:\d\d).*/, ' $1 UTC')
+  return phrase('switchOnUntil', { ...values, first, until })
 }
 
 function votersOf(state: AllianceState, { group }: ProposedExtensions): readonly string[] {

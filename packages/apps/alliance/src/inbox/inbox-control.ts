@@ -5,7 +5,7 @@ import type { AllianceControl } from '../control/control.ts'
 import { RefusedError } from '../errors.ts'
 import { agreedGroups } from '../log/agreed-group.ts'
 import { nameOf } from '../log/notes.ts'
-import { membersUnawareOf } from '../log/revision.ts'
+import { membersUnawareOf, obstacleToProposals } from '../log/revision.ts'
 import { ExtensionVotes, type ExtensionVotesInit } from './extension-votes.ts'
 import { MemberInbox, type MemberInboxInit } from './member-inbox.ts'
 import type { InboxParts, VoteCall } from './ports.ts'
@@ -63,11 +63,13 @@ export function inboxControl(init: Init): InboxControl {
         membersUnawareOf(state, name, others ?? []),
       )
       const behind = [...new Set(unaware)]
-      if (behind.length === 0) return extensions.propose(request)
       const names = behind.map((id) => nameOf(state, id)).join(', ')
-      throw new RefusedError(
-        `the agents of these members must run a newer release first: ${names}; or pass a file around, with --output`,
-      )
+      const obstacle =
+        behind.length > 0
+          ? `the agents of these members must run a newer release first: ${names}`
+          : obstacleToProposals(state, request)
+      if (obstacle === undefined) return extensions.propose(request)
+      throw new RefusedError(`${obstacle}; or pass a file around, with --output`)
     },
     advanceExtensions: async () => extensions?.advanceAll(),
   }

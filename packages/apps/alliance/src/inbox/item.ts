@@ -57,6 +57,8 @@ const TEXTS = {
   committee: '{by} proposes to protect {group} with a committee of its sealers',
   switchOn:
     '{by} proposes to switch {names} on in {group} for good, in a block from {first} to {last}',
+  switchOnUntil:
+    '{by} proposes to switch {names} on in {group} for good, from block {first} on; the proposal lapses at {until}',
   call: '{by} proposes in {group} to ',
   anyCall: 'call {function}',
   argument: ', with {name} = {value}',

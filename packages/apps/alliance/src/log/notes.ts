@@ -18,6 +18,7 @@ export const SINCE = {
   memberKinds: 7,
   consent: 8,
   dismissal: 9,
+  timedProposals: 12,
 } as const
 /** The revision of the log's rules that this release implements. */
 export const REVISION: number = /* @__PURE__ */ latestRevision()

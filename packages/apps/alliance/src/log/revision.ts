@@ -4,9 +4,14 @@
  * revision that knows them.
  * @module
  */
-import type { ExtensionName } from '@bcos-ts/protocol'
-import { extensionListsOf, EXTENSIONS, extensionsOf } from '@bcos-ts/protocol/internal/groups'
-import type { AboutConsent, Content, GroupProposed } from './content.ts'
+import { decodeExtensionProposal, type ExtensionName } from '@bcos-ts/protocol/internal'
+import {
+  extensionListsOf,
+  EXTENSIONS,
+  extensionsOf,
+  extensionsToKnow,
+} from '@bcos-ts/protocol/internal/groups'
+import type { AboutConsent, Content, ExtensionsProposed, GroupProposed } from './content.ts'
 import { notesOf, SINCE } from './notes.ts'
 import type { AllianceState, Member } from './state.ts'
 
@@ -59,11 +64,30 @@ function needsMemberKinds(content: Content): boolean {
   )
 }
 
+/** Whether releases before `SINCE.timedProposals` cannot read some of these proposals of extensions. */
+function needsTimedProposals({ proposals }: Pick<ExtensionsProposed, 'proposals'>): boolean {
+  return proposals
+    .flatMap((text) => decodeExtensionProposal(text) ?? [])
+    .some((one) => extensionsToKnow(one).includes('safe_rules_2'))
+}
+
+/**
+ * Returns why the log cannot accept these proposals of extensions yet. Every agent must be able to read them, also one
+ * outside their group.
+ */
+export function obstacleToProposals(
+  state: AllianceState,
+  proposed: Pick<ExtensionsProposed, 'proposals'>,
+): string | undefined {
+  return needsTimedProposals(proposed) ? missingUpgrades(state, SINCE.timedProposals) : undefined
+}
+
 /**
  * Returns why a statement of a newer kind cannot be accepted yet. Lower revisions reject such a statement entirely, so
  * this one must too.
  */
 export function obstacleToKind(state: AllianceState, content: Content): string | undefined {
+  if (content.kind === 'extensions') return obstacleToProposals(state, content)
   const isNew = KIND_STATEMENTS.has(content.kind) || isAboutConsent(content)
   return isNew ? obstacleTo(state, content) : undefined
 }
@@ -82,7 +106,10 @@ export function obstacleTo(state: AllianceState, content: Content): string | und
  * upgraded.
  */
 export function obstacleIn(state: AllianceState, revision: number): string | undefined {
-  if (state.protection !== 'closed') return NEEDS_CLOSED_ALLIANCE
+  return state.protection === 'closed' ? missingUpgrades(state, revision) : NEEDS_CLOSED_ALLIANCE
+}
+
+function missingUpgrades(state: AllianceState, revision: number): string | undefined {
   const behind = [...state.members.values()].filter(
     (member) => revisionOf(state, member) < revision,
   )
@@ -143,7 +170,8 @@ function withKnownExtensions(
   for (const name of extensions) {
     const { needs, includedIn = needs && [needs] } = EXTENSIONS[name]
     const hasBase = includedIn?.some((base) => names.has(base)) ?? true
-    if (hasBase && membersUnawareOf(state, name, members).length === 0) names.add(name)
+    const isPossible = hasBase && (needs === undefined || names.has(needs))
+    if (isPossible && membersUnawareOf(state, name, members).length === 0) names.add(name)
   }
   return { ...content, ...extensionListsOf(names) }
 }
@@ -172,6 +200,11 @@ function readingByAll(state: AllianceState, content: Content): readonly [Allianc
     revisionMin: Math.max(state.revisionMin ?? 0, revision),
   })
   if (isAboutConsent(content)) return [needing(revisionNeededBy(content)), content]
+  if (content.kind === 'extensions') {
+    // Only a closed alliance has a minimum, because any minimum also changes how its groups are run.
+    const isRaised = state.protection === 'closed' && needsTimedProposals(content)
+    return [isRaised ? needing(SINCE.timedProposals) : state, content]
+  }
   if (needsMemberKinds(content)) {
     if (obstacleTo(state, content) === undefined) return [needing(SINCE.memberKinds), content]
     const kept = Object.entries(content).filter(([key]) => !KIND_FIELDS.has(key))

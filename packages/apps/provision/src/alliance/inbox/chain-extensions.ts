@@ -3,14 +3,19 @@ import {
   type ExtensionSwitch,
   RefusedError,
 } from '@bcos-ts/alliance/internal'
-import { bareHex, toHex } from '@bcos-ts/common/internal'
+import { bareHex, type Clock, systemClock, toHex } from '@bcos-ts/common/internal'
 import type { KeyPair } from '@bcos-ts/crypto'
 import {
   extensionDigest,
   type ExtensionProposal,
   GROUP_MEMBERS_ADDRESS,
 } from '@bcos-ts/protocol/internal'
-import { EXTENSIONS } from '@bcos-ts/protocol/internal/groups'
+import {
+  encodePeriod,
+  EXTENSIONS,
+  extensionsToKnow,
+  isAfterPeriod,
+} from '@bcos-ts/protocol/internal/groups'
 import type { Client, NativeUser } from '@bcos-ts/sdk'
 import { enableData, isAccepted, reserveChainId } from '../../extension/vote.ts'
 
@@ -21,6 +26,8 @@ import { enableData, isAccepted, reserveChainId } from '../../extension/vote.ts'
 export interface ChainExtensionsInit extends NativeUser {
   readonly nodeKeys: KeyPair
   readonly nodeFolder: string
+  /** The time of day, by which proposals lapse. @default systemClock */
+  readonly clock?: Clock
 }
 
 /**
@@ -39,7 +46,8 @@ export class ChainExtensions implements ExtensionSwitch {
     if (bareHex(await client.getBlockHashByNumber(0)) !== bundle.genesis) return undefined
     const [open, height] = [await stillOff(client, bundle), await client.getBlockNumber()]
     if (open === undefined) return []
-    if (open.length === 0 || open.some(({ lastBlock }) => lastBlock <= height)) return undefined
+    const next = { number: height + 1, timeMs: (this.#init.clock ?? systemClock).nowMs() }
+    if (open.length === 0 || open.some((one) => isAfterPeriod(next, one))) return undefined
     return [...(await client.getSealerList()), ...(await client.getObserverList())]
   }
 
@@ -68,7 +76,7 @@ export class ChainExtensions implements ExtensionSwitch {
       // Check the state, not our own result: another member's agent may have enabled the extension first.
       if (await isOff(proposal)) {
         throw new RefusedError(
-          `group ${bundle.group} does not take ${proposal.name} yet; the agent tries again from block ${proposal.firstBlock} to ${proposal.lastBlock}`,
+          `group ${bundle.group} does not take ${proposal.name} yet; the agent tries again ${encodePeriod(proposal)}`,
         )
       }
     }
@@ -85,11 +93,13 @@ async function stillOff(
 ): Promise<readonly ExtensionProposal[] | undefined> {
   const known = await client.getExtensions()
   const off = proposals.filter(({ name }) => known[name]?.isOn !== true)
+  // A node that signed a proposal which it cannot read would stop at the block of that proposal.
+  const unknown = off.flatMap(extensionsToKnow).find((name) => known[name] === undefined)
+  if (unknown !== undefined)
+    throw new RefusedError(`the node does not know ${unknown}; restart it with this release`)
   const isPossible = off.every(({ name }, at) => {
-    if (known[name] === undefined)
-      throw new RefusedError(`the node does not know ${name}; restart it with this release`)
     const isPrepared = off.slice(0, at).some((one) => one.name === EXTENSIONS[name].needs)
-    return isPrepared || typeof known[name].obstacle !== 'string'
+    return isPrepared || typeof known[name]?.obstacle !== 'string'
   })
   return isPossible ? off : undefined
 }

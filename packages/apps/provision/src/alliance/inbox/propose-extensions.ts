@@ -76,7 +76,7 @@ async function namesToPropose(
   wanted: readonly ExtensionName[],
 ): Promise<readonly ExtensionName[]> {
   const known = await client.getExtensions()
-  const needed = optionalExtensions().filter((one) =>
+  const needed = [...optionalExtensions(), 'safe_rules' as const].filter((one) =>
     wanted.some((name) => EXTENSIONS[name].needs === one),
   )
   const all = new Set([...wanted, ...needed])

@@ -33,7 +33,7 @@ function phraseText({ name, values }: Phrase, isChinese: boolean): string {
   if (inYears !== undefined && years > 1 && Math.abs(Number(days) - years * YEAR_DAYS) < 1)
     return inYears.replace('{years}', String(years)).replace('{seconds}', () => seconds)
   const shown = { ...values }
-  if (name === 'extensions' || name === 'switchOn')
+  if (['extensions', 'switchOn', 'switchOnUntil'].includes(name))
     shown['names'] = names
       .split(', ')
       .map((one) => wordOf(EXTENSION_WORDS, one) ?? one)

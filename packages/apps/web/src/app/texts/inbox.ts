@@ -119,6 +119,7 @@ export const PHRASES_ZH: Readonly<Record<PhraseName, string>> = {
   closing: '{by} 提议永久封闭 {group}，此后只有已登记的账户可以写入',
   committee: '{by} 提议由共识成员组成委员会来保护 {group}',
   switchOn: '{by} 提议在 {group} 的第 {first} 至 {last} 个区块之间永久启用 {names}',
+  switchOnUntil: '{by} 提议在 {group} 从第 {first} 个区块起永久启用 {names}；该提议于 {until} 失效',
   call: '{by} 提议在 {group} 中',
   anyCall: '调用 {function}',
   argument: '，{name} = {value}',
