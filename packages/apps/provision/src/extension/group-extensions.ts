@@ -10,6 +10,8 @@ export interface GroupExtensions {
   readonly names: ReadonlySet<ExtensionName>
   readonly chainId: number | undefined
   readonly height: number
+  /** The time of the last block, if the group runs. */
+  readonly timeMs?: number
   readonly sealerCount: number
   /** Whether some account is in the committee, or before 2.5 on the access list that guards permissions. */
   readonly hasCommittee: boolean
@@ -54,12 +56,13 @@ export async function readExtensions(
 
 async function running(client: Client): Promise<GroupExtensions | undefined> {
   try {
-    const known = await client.getExtensions()
+    const [known, height] = [await client.getExtensions(), await client.getBlockNumber()]
     const permission = new Permission({ client, account: generateAccount(await client.suite()) })
     return {
       names: new Set(NAMES.filter((name) => known[name]?.isOn === true)),
       chainId: await client.getEthereumChainId(),
-      height: await client.getBlockNumber(),
+      height,
+      timeMs: Number((await client.getBlockHeaderByNumber(height)).timestamp),
       sealerCount: (await client.getSealerList()).length,
       hasCommittee: (await permission.list('permission')).length > 0,
     }
