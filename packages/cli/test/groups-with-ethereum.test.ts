@@ -70,7 +70,7 @@ beforeAll(async () => {
     confOf('group.1.genesis'),
     `[extensions]\nethereum=true\nethereum_chain_id=${CHAIN_ID}\n`,
   )
-  edit('group.5.genesis', (text) => text.replace(/^ *owner=.*$/m, ''))
+  edit('group.5.genesis', (text) => text.replaceAll(/^ *(?:owner|safe_rules_2)=.*$/gm, ''))
   edit('group.5.ini', (text) => text.replace('cpp_members=false', ''))
   const others = ['1', '2', '3'].map((digit) => `node.${digit}=${digit.repeat(128)}\n`)
   edit('group.5.genesis', (text) => text.replace('[state]', `${others.join('')}[state]`))
@@ -143,6 +143,15 @@ it('the doctor names the rules of older groups, and votes bring the extensions t
     expect((await extension('apply', file)).out).toContain(`has ${name} from`)
   }
   expect(await examine()).not.toMatch(/group [12]: rules/)
+})
+
+it('a signed chain id is free again with the first block after its proposal has lapsed', async () => {
+  const lapsed = `ethereum=9003 in a block from 1 until ${new Date().toISOString()}\n`
+  writeFileSync(confOf('group.3.signed'), lapsed)
+  await propose(2, 9003)
+  expect((await sign(2, 9003)).err).toContain('group 3 of this node has a signed proposal')
+  await clientOf(3).transact(relayer, { to: relayer.address, data: EMPTY_BYTES })
+  expect((await sign(2, 9003)).err).toContain('the owner signs too')
 })
 
 it('a chain id belongs to one group, also while it is only signed, or its group is stopped', async () => {

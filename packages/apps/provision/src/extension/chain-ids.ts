@@ -8,6 +8,7 @@ import { dirname, join } from 'node:path'
 import { syncFolder } from '@bcos-ts/common/internal/files'
 import type { StoredGroup } from '@bcos-ts/node/internal'
 import { decodeExtensionProposal, encodeExtensionProposal } from '@bcos-ts/protocol/internal'
+import { isAfterPeriod } from '@bcos-ts/protocol/internal/groups'
 import type { Client } from '@bcos-ts/sdk'
 import { ProbeFailedError } from '@bcos-ts/shell/internal'
 import { type GroupExtensions, readExtensions } from './group-extensions.ts'
@@ -58,14 +59,17 @@ export async function chainIdsOf(
 
 /**
  * Returns a group's chain id. If it has none yet, returns those of the unexpired proposals that this node has signed.
+ * Only a later block ends a proposal, and not the clock: a leader can give a block any time after that of the last one.
  */
 export function usesOf(
   stored: StoredGroup,
-  { chainId, height }: GroupExtensions,
+  { chainId, height, timeMs = 0 }: GroupExtensions,
 ): readonly ChainIdUse[] {
   const group = stored.genesis.groupId
   if (chainId !== undefined) return [{ group, chainId, isProposed: false }]
-  const open = signedFor(stored).filter(({ lastBlock }) => lastBlock > height)
+  const open = signedFor(stored).filter(
+    (one) => !isAfterPeriod({ number: height + 1, timeMs }, one),
+  )
   return open.map(({ value }) => ({ group, chainId: Number(value), isProposed: true }))
 }
 
