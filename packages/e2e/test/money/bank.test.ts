@@ -140,6 +140,13 @@ describe('the bank', () => {
     })
   })
 
+  it('counts votes for seven days, also across their adoption', { tags: 'essential' }, async () => {
+    const plan = planOf(6032)
+    const steps = plan.steps.filter(({ kind }) => kind === 'timedVotes')
+    const { findings, counts } = await runPlan({ ...plan, steps }, servers)
+    expect([findings, counts.get('timed votes')]).toEqual([[], 1])
+  })
+
   it(
     'keeps the supply beside a chain that is restored, halts, expires and changes its sealers',
     { tags: 'long' },

@@ -49,6 +49,7 @@ import { flood, type FloodParts, sendHeavy } from './shares.ts'
 import { Subscriber } from './subscriber.ts'
 import { OwnedTables } from './tables.ts'
 import { realTime, SimulatedTime } from './time.ts'
+import { voteOverDays } from './timed-votes.ts'
 
 /** Longer than every wait of the bridge for a named relay. */
 const PAUSE_MS = 61_000
@@ -308,6 +309,8 @@ class Bank {
       )
     else if (step.kind === 'agentVote')
       this.#note('agent vote', await askAgentForVote(this.#partsOf(step.group)))
+    else if (step.kind === 'timedVotes')
+      this.#note('timed votes', await voteOverDays(this.#partsOf(step.group)))
     else if (step.kind === 'switchOn') await this.#switchOn(step)
     else if (step.kind === 'relay') this.#note('relay', await this.#bridge?.relay())
     else if (step.kind === 'prove')

@@ -28,6 +28,7 @@ import {
 import { withService } from './service.ts'
 import { withSettlement, withTampering } from './settlement-plan.ts'
 import { withTableOwners } from './tables.ts'
+import { withTimedVotes } from './timed-votes.ts'
 
 const STEPS = 48
 const TOPICS = [
@@ -60,6 +61,7 @@ const ADDITIONS: readonly ((plan: Plan) => Plan)[] = [
   withInvoices,
   withAgentVote,
   withPartner,
+  withTimedVotes,
 ]
 
 export const planOf = (seed: number): Plan =>

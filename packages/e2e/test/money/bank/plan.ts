@@ -228,13 +228,15 @@ export type Action =
   | PartnerAction
   /** An administrator asks the agent of its member for a signature that would give it the money of the member. */
   | { readonly kind: 'agentVote' }
+  /** A closed group adopts `safe_rules_2`, and its members take days to vote. */
+  | { readonly kind: 'timedVotes' }
   | { readonly kind: 'flood'; readonly count: number }
   /** An honest user sends as much as the limits allow, and with a wallet also more. */
   | { readonly kind: 'heavy' }
   | { readonly kind: 'replay'; readonly which: number }
   | {
       readonly kind: 'switchOn'
-      readonly extension: 'ethereum' | 'hidden_transfers' | 'ownership'
+      readonly extension: 'ethereum' | 'hidden_transfers' | 'ownership' | 'safe_rules_2'
       readonly chainId: number
     }
   | { readonly kind: 'cheat'; readonly cheat: Cheat }
