@@ -133,11 +133,7 @@ export async function runAgent(folder: string, parts: RunAgentParts): Promise<St
     onReplaced,
   })
   const signer = { ...common, agent, keys, credentials }
-  const control = controlOf(
-    folder,
-    { name, inbox: inboxPartsOf({ ...node, clock }, suites) },
-    signer,
-  )
+  const control = controlOf(folder, { name, inbox: inboxPartsOf(node, suites) }, signer)
   const server = controlServer(folder, control, agent)
   const reception = new JoinServer({
     ...common,
