@@ -225,6 +225,7 @@ it('lists votes for seven days once the group has safe_rules_2, also if it makes
   for (const one of [authority, a]) await at(one).advanceExtensions()
   expect(await client.getExtensions()).toMatchObject({ safe_rules_2: { isOn: true } })
   const { blockNumber } = await vote(b, 'later', '1')
+  await settle()
   const endOf = async (block: number) =>
     Number((await client.getBlockHeaderByNumber(block)).timestamp) + 7 * DAY_MS
   for (const [nowMs, expected] of [
