@@ -117,7 +117,7 @@ describe('the sealers', () => {
     const votes = await chain.sendAll([SECOND, FIRST], about('grantCommitteeMember', THIRD))
     expect(votes).toEqual([0, 1])
     expect(toHex(chain.chain.store.headHash())).toMatchInlineSnapshot(
-      `"6fbeda3eba76b2244d1001aa4bea7f073403a4c2427dc88a655d43543607de41"`,
+      `"4c0ccf68fcd99834a609d0c6b2647827d5197a8216f966f3721f05a098e55be5"`,
     )
   })
 
