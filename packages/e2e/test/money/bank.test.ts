@@ -140,6 +140,15 @@ describe('the bank', () => {
     })
   })
 
+  it.for([6003, 6024])(
+    'lets all sealers replace a stolen key: seed %i',
+    { tags: 'long' },
+    async (seed) => {
+      const { findings, counts } = await runPlan(planOf(seed), servers)
+      expect([findings, counts.get('governors')]).toEqual([[], 1])
+    },
+  )
+
   it('counts votes for seven days, also across their adoption', { tags: 'essential' }, async () => {
     const plan = planOf(6032)
     const steps = plan.steps.filter(({ kind }) => kind === 'timedVotes')

@@ -124,9 +124,10 @@ function shareTable(call: Frame, definition: TableDefinition): void {
   )
 }
 
+const sorted = (fields: unknown): string => String(fields).split(',').toSorted().join()
+
 function hasFields(tables: StateTables, { name, keyField, valueFields }: TableDefinition): boolean {
   const [row] = systemTable(tables, SystemTableName.tables).select(name)
-  const sorted = (fields: unknown): string => String(fields).split(',').toSorted().join()
   return (
     row?.get('key_field') === keyField && sorted(row.get('value_field')) === sorted(valueFields)
   )

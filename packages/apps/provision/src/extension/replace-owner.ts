@@ -2,11 +2,11 @@
  * Replaces those who govern the open groups of a chain, with the keys of all sealers (guides/who-may-write).
  * @module
  */
-import { existsSync, renameSync } from 'node:fs'
+import { existsSync } from 'node:fs'
 import { join } from 'node:path'
 import { newOwner, OWNER_FILE } from '@bcos-ts/chain-builder/internal'
 import { bareHex, isHex, systemRandom } from '@bcos-ts/common/internal'
-import { syncFolder } from '@bcos-ts/common/internal/files'
+import { moveFile } from '@bcos-ts/common/internal/files'
 import type { Address } from '@bcos-ts/protocol/internal'
 import {
   encodeGovernors,
@@ -148,9 +148,8 @@ function takeNewKey(chain: string, terminal: Terminal): void {
   if (existsSync(file)) {
     let count = 1
     while (existsSync(join(chain, `owner.replaced-${count}.pem`))) count++
-    renameSync(file, join(chain, `owner.replaced-${count}.pem`))
+    moveFile(file, join(chain, `owner.replaced-${count}.pem`))
   }
-  renameSync(join(chain, NEW_FILE), file)
-  syncFolder(chain)
+  moveFile(join(chain, NEW_FILE), file)
   terminal.print(`The key of the new owner is ${file}: keep a backup.`)
 }

@@ -22,6 +22,7 @@ import { DocumentSteps } from './documents.ts'
 import { prove } from './evidence.ts'
 import { switchOn } from './extension.ts'
 import { type Finding, type Report, Violation } from './findings.ts'
+import { replaceThief } from './governors.ts'
 import { Group } from './group.ts'
 import { HiddenAsset } from './hidden.ts'
 import { claimInvoices } from './invoices.ts'
@@ -217,6 +218,8 @@ class Bank {
     if (step.isAfterPause === true) this.#init.time.leap(PAUSE_MS)
     if (step.kind === 'key') await this.#keys?.takeAll([step])
     else if (step.kind === 'partner') await this.#usePartner(step)
+    else if (step.kind === 'governors')
+      this.#note('governors', await replaceThief(this.#partsOf(step.group)))
     else await (this.#actAsClient(step) ?? this.#actAsMember(step))
     await this.#update()
   }

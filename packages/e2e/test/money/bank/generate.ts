@@ -6,6 +6,7 @@ import { Prng } from '@bcos-ts/testing/simulator'
 import { withAgentVote } from './agent-vote.ts'
 import { withApprovals } from './approval-plan.ts'
 import { withDocuments } from './documents.ts'
+import { withGovernors } from './governors.ts'
 import { withInvoices } from './invoices.ts'
 import { withKeys } from './key-plan.ts'
 import { withPartner } from './partner.ts'
@@ -61,6 +62,7 @@ const ADDITIONS: readonly ((plan: Plan) => Plan)[] = [
   withInvoices,
   withAgentVote,
   withPartner,
+  withGovernors,
   withTimedVotes,
 ]
 

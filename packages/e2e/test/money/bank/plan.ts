@@ -230,13 +230,20 @@ export type Action =
   | { readonly kind: 'agentVote' }
   /** A closed group adopts `safe_rules_2`, and its members take days to vote. */
   | { readonly kind: 'timedVotes' }
+  /** An open group adopts the safe rules, and its sealers replace a stolen key of its committee. */
+  | { readonly kind: 'governors' }
   | { readonly kind: 'flood'; readonly count: number }
   /** An honest user sends as much as the limits allow, and with a wallet also more. */
   | { readonly kind: 'heavy' }
   | { readonly kind: 'replay'; readonly which: number }
   | {
       readonly kind: 'switchOn'
-      readonly extension: 'ethereum' | 'hidden_transfers' | 'ownership' | 'safe_rules_2'
+      readonly extension:
+        | 'ethereum'
+        | 'hidden_transfers'
+        | 'ownership'
+        | 'safe_rules'
+        | 'safe_rules_2'
       readonly chainId: number
     }
   | { readonly kind: 'cheat'; readonly cheat: Cheat }
