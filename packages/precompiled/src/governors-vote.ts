@@ -7,8 +7,8 @@ import { toHex } from '@bcos-ts/common'
 import { EXTENSION_KEYS, type NodeId, SystemTableName } from '@bcos-ts/protocol/internal'
 import {
   decodeGovernorsProposal,
-  type Governors,
   governorsDigest,
+  type GovernorsProposal,
   isInPeriod,
   OWNER_KEY,
   REPLACED_KEY,
@@ -43,7 +43,7 @@ export function nameGovernors(context: NativeContext, { text, signatures }: Sign
   const [last] = systemTable(tables, config).select(REPLACED_KEY)
   if (last !== undefined && firstBlock <= Number(fieldOf(last, 'enable_num'))) return false
   if (replacedIn(tables).some((account) => governors.weights.has(account))) return false
-  install(context, governors)
+  install(context, proposal)
   return true
 }
 
@@ -77,7 +77,7 @@ function areEnough(tables: StateTables, signers: ReadonlySet<NodeId>): boolean {
   return count > 0 && (count === sealers.length || governorsOf(tables).length === 0)
 }
 
-function install(context: NativeContext, governors: Governors): void {
+function install(context: NativeContext, { governors, without = [] }: GovernorsProposal): void {
   const { tables } = context
   const { weights, threshold } = governors
   const call = { ...context, rules: rulesInForce(context), blockNumber: tables.parentNumber + 1 }
@@ -87,7 +87,7 @@ function install(context: NativeContext, governors: Governors): void {
   )
   markReplaced(
     tables,
-    former.filter((account) => !weights.has(account)),
+    [...former, ...without].filter((account) => !weights.has(account)),
   )
   for (const table of ADMINISTERED) accessTable(tables).remove(table, { writer: undefined })
   resetCommitteeVotes(tables, former, governors)

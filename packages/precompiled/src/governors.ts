@@ -28,7 +28,7 @@ export function replacedIn(tables: StateTables): readonly Address[] {
 
 /** Also writes the row without a new account, because its block ends all earlier proposals of the sealers. */
 export function markReplaced(tables: StateTables, accounts: readonly Address[]): void {
-  writeValue(tables, REPLACED_KEY, [...replacedIn(tables), ...accounts].join())
+  writeValue(tables, REPLACED_KEY, [...new Set([...replacedIn(tables), ...accounts])].join())
 }
 
 /** Removes the owner of a group that has a committee. An owner that is no member is replaced. */

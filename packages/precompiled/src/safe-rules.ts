@@ -51,8 +51,8 @@ export function wayToGrant(tables: StateTables, list: string, address: Address):
   const granter = isClosed(tables)
     ? 'the sealers vote with'
     : membersOf(tables).length > 0
-      ? 'a member of the committee starts a console with -pem KEY, and types'
-      : 'the owner of the group starts a console with -pem owner.pem, and types'
+      ? 'a member of the committee starts its console as in "start.sh GROUP -pem KEY", and types'
+      : 'the owner of the group starts its console as in "start.sh GROUP -pem owner.pem", and types'
   return `${WAY_ON}${granter}: grantUserTableManager ${list} 0x${address}`
 }
 
@@ -127,7 +127,7 @@ function assertHasRight(call: Frame, { grantedWith: table }: Administration): vo
 function wayToSign(tables: StateTables): string {
   if (!hasSafeRules2(tables)) return ''
   const file = membersOf(tables).length > 0 ? 'KEY' : 'owner.pem'
-  return ` ${WAY_ON}sign with that key: start the console with -pem ${file}`
+  return ` ${WAY_ON}sign with that key, in the official console with "start.sh GROUP -pem ${file}"`
 }
 
 export function isOfManager(call: NativeFrame, contract: Address): boolean {

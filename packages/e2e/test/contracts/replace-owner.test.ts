@@ -3,6 +3,7 @@
 import { execFile } from 'node:child_process'
 import { existsSync, readdirSync, readFileSync, renameSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
+import { allConnected } from '@bcos-ts/chain-builder/internal'
 import { parseHostList } from '@bcos-ts/provision'
 import {
   type Account,
@@ -64,7 +65,13 @@ it('a new owner takes over all groups, and a new group gets those who govern now
   const sign = (file: string, ...flags: string[]) =>
     run('sign', file, '--node', other.folder, ...flags)
   expect(await sign(files[0]!)).toEqual(said(false, `${stolen.address0x} would lose all rights`))
-  for (const file of files) expect(await sign(file, '--yes')).toEqual(said(true, 'are complete'))
+  expect(await sign(files[0]!, '--yes')).toEqual(said(true, 'are complete'))
+  await other.stop()
+  const ofStopped = await sign(files[1]!, '--yes', '--rpc', chain.nodes[0]!.url)
+  expect(ofStopped).toEqual(said(true, 'are complete'))
+  other.start()
+  await allConnected(chain.nodes)
+  expect(await run('apply', files[0]!, '--rpc', other.url)).toEqual(said(true, 'Group 1 has'))
   renameSync(settings, `${settings}.away`)
   expect(await run('replace-owner', chain.folder)).toEqual(said(true, accomplice.address0x))
   renameSync(`${settings}.away`, settings)
@@ -87,6 +94,13 @@ it('a new owner takes over all groups, and a new group gets those who govern now
   const [one, two] = [generateAccount(chain.suite), generateAccount(chain.suite)]
   const committee = ['--owner', one.address0x, '--owner', two.address0x]
   expect(await run('replace-owner', chain.folder, ...committee)).toMatchObject({ isOk: true })
+  const again = await run(
+    'replace-owner',
+    chain.folder,
+    ...committee.slice(2),
+    ...committee.slice(0, 2),
+  )
+  expect(again).toEqual(said(true, 'Group 2 keeps'))
   const governanceOf = (account: Account, groupId = 1) =>
     new Governance({ client: client.group(groupId), account })
   for (const member of [one, two]) await governanceOf(member).updateThreshold(57)
@@ -94,6 +108,8 @@ it('a new owner takes over all groups, and a new group gets those who govern now
     await governanceOf(member).updateCommitteeMemberWeight(two.address, 4)
   await addGroup(3)
   expect([await administers(second, 3), await administers(one, 3)]).toEqual([false, true])
+  const third = new Permission({ client: client.group(3), account: one })
+  await expect(third.grantSystemConfigManager(stolen.address)).rejects.toThrow('was replaced')
   expect(await governanceOf(one, 3).queryCommitteeMemberWeight(two.address)).toBe(4)
   await expect(governanceOf(two, 3).updateThreshold(57)).rejects.toMatchObject({
     details: { nativeCode: -52_012 },

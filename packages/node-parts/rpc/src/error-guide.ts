@@ -179,7 +179,7 @@ export const rpcErrorGuide: Readonly<Record<RpcErrorCode, ErrorGuide>> = {
     evidence:
       'Error -100005 for a deployment in a group with `safe_rules`, and `Deployment refused` in the log of the node. Both name the number and a command.',
     remedy:
-      'Multiply each duration by 1000. If the contract is correct, the owner admits it with the command `grantUserTableManager milliseconds:HASH ACCOUNT` of the message, in the official console with `-pem owner.pem`. The consoles and the SDK of bcos-ts need no admission for a file with the line `// block.timestamp counts milliseconds`.',
+      'Multiply each duration by 1000. If the contract is correct, the owner admits it with the command `grantUserTableManager milliseconds:HASH ACCOUNT` of the message, in the official console with `start.sh GROUP -pem owner.pem`. The consoles and the SDK of bcos-ts need no admission for a file with the line `// block.timestamp counts milliseconds`.',
   },
   RPC_NOT_FORWARDED: {
     cause:

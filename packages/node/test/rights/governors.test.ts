@@ -117,7 +117,24 @@ describe('the sealers', () => {
     const votes = await chain.sendAll([SECOND, FIRST], about('grantCommitteeMember', THIRD))
     expect(votes).toEqual([0, 1])
     expect(toHex(chain.chain.store.headHash())).toMatchInlineSnapshot(
-      `"4c0ccf68fcd99834a609d0c6b2647827d5197a8216f966f3721f05a098e55be5"`,
+      `"d05e47489fe9f8e9687ce17073bca1cf4295d1cc6494d7f98a0f0746a4055519"`,
+    )
+  })
+
+  it('bar the keys that another group has replaced', async () => {
+    const { chain, proposal, takes } = await open({})
+    await takes(proposal(`owner=${SECOND.address}`, SEALERS, `to 9, without ${FIRST.address}`))
+    const grant: Call = [
+      native('1005'),
+      'insert(string,string)',
+      '_sys_config_',
+      `0x${FIRST.address}`,
+    ]
+    for (const call of [grant, about('grantCommitteeMember', FIRST)])
+      expect(await chain.send(SECOND, call)).toContain('was replaced')
+    const nobody = { ...FIRST, address: '0'.repeat(40) }
+    expect(await chain.send(SECOND, about('grantCommitteeMember', nobody))).toContain(
+      'zero address',
     )
   })
 
@@ -180,6 +197,7 @@ it.each([
   `committee=50;${'ab'.repeat(20)}:0 in a block from 1 to 9`,
   `committee=100;${'ab'.repeat(20)}:1 in a block from 1 to 9`,
   `owner=${'ab'.repeat(20)} in a block from 1`,
+  `owner=${'ab'.repeat(20)} in a block from 1 to 9, without ${'ab'.repeat(20)}`,
   `owner=${'ab'.repeat(20)} in a block from 1 until 2027-02-30T00:00:00.000Z`,
 ])('"%s" is no proposal', (text) => {
   expect(decodeGovernorsProposal(text)).toBeUndefined()

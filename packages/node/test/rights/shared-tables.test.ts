@@ -184,6 +184,24 @@ describe.each(Object.entries(KINDS))('under the rules of %s', (_, kind) => {
     expect(await tick(STRANGER)).toEqual(expect.any(String))
   })
 
+  it('a contract is open again after its last grant, unless its deployer has got one too', async () => {
+    const { chain, first } = await open(kind)
+    const change = (verb: string, { address }: Party) =>
+      chain.send(DEVELOPER, [
+        PERMISSION!,
+        `${verb}Write(address,address)`,
+        `0x${first}`,
+        `0x${address}`,
+      ])
+    const isOpen = async () => typeof (await chain.send(STRANGER, [first, 'tick()'])) === 'number'
+    await change('grant', USER)
+    await change('revoke', USER)
+    expect(await isOpen()).toBe(true)
+    expect([await change('grant', USER), await change('grant', DEVELOPER)]).toEqual([1, 1])
+    await change('revoke', USER)
+    expect(await isOpen()).toBe(false)
+  })
+
   it('a list limits the signers as in 2.x once the creator is taken off it', async () => {
     const { chain, write, remedy, first } = await open(kind)
     await remedy(`grantUserTableManager loans 0x${DEVELOPER.address}`)
@@ -295,7 +313,7 @@ it('stored blocks keep their hashes, with and without the extension', async () =
   expect(hashes).toMatchInlineSnapshot(`
     [
       "4e74b6e3c62c52858b3197abd4c122172806a03047513b1513221a391afbf2cd",
-      "83b2e5a22cbf9073f551c935a3c66b4d5879f91bc6f45c415592d65dd54782ab",
+      "33a8c7d735021fae5a46a38dd32a98a7b68050dcfc21f524f42f4f222e1f5ada",
     ]
   `)
 })

@@ -3,7 +3,7 @@
  * @module
  */
 import type { ByteText } from '@bcos-ts/common'
-import { type Address, ResultCode, SystemTableName } from '@bcos-ts/protocol/internal'
+import { type Address, ResultCode, SystemTableName, ZERO_ADDRESS } from '@bcos-ts/protocol/internal'
 import { NativeNumber } from '@bcos-ts/protocol/internal/contracts'
 import { WAY_ON } from '@bcos-ts/protocol/internal/groups'
 import { compactJson, type JsonValue } from '@bcos-ts/protocol/json'
@@ -63,6 +63,8 @@ function grantMember(call: NativeFrame, user: Address): number {
   const member = prefixed(user)
   if (operatorGrants(tables, member) > 0) return ResultCode.operatorAsMember
   assertNotReplaced(tables, user)
+  if (user === ZERO_ADDRESS && hasSafeRules2(tables))
+    refuse(`Nobody has the key of the zero address. ${WAY_ON}name another account.`)
   if (accessTable(tables).select(tableAccess).length === 0) return foundCommittee(call, member)
   if (isCommitteeMember(tables, member)) return ResultCode.memberExists
   return vote(call, { key: voteKey.membership(member), value: 'grant' }, () => {

@@ -14,9 +14,10 @@ import {
 import { NativeNumber } from '@bcos-ts/protocol/internal/contracts'
 import type { StateTables, Table, Writer } from '@bcos-ts/protocol/internal/ports'
 import { compactJson } from '@bcos-ts/protocol/json'
+import { readValue, writeValue } from '../closed-group/stored.ts'
 import { builtIn, BY_VOTE, MANAGES_CONTRACT } from '../framework/built-in-function.ts'
 import { type NativeContract, type NativeFrame } from '../framework/declaration.ts'
-import { hasSafeRules, hasSafeRules2 } from '../safe-rules.ts'
+import { assertNotReplaced, hasSafeRules, hasSafeRules2 } from '../safe-rules.ts'
 import { lowerCase, parseAddress } from '../text.ts'
 import {
   accessTable,
@@ -65,24 +66,27 @@ function grant(call: NativeFrame, name: ByteText, addressText: ByteText): number
   if (wanted.table.length > GRANT_TABLE_NAME_BYTES_MAX) return ResultCode.tableNameOverflow
   // Hexadecimal text of a wrong length is accepted and has no effect.
   if (parseAddress(address) === undefined) return ResultCode.invalidAddress
-  return addKeeping(call, wanted, writerOf(call), () => tableOwnerOf(tables, wanted.table))
-}
-
-/** Adds a grant. With `safe_rules_2`, the first one of a list also adds the creator, which would otherwise lose its right. */
-function addKeeping(
-  call: NativeFrame,
-  wanted: Grant,
-  writer: Writer,
-  creatorOf: () => Address | undefined,
-): number {
-  const { tables } = call
-  const isFirst = hasSafeRules2(tables) && accessTable(tables).select(wanted.table).length === 0
-  const count = addGrant(call, wanted, writer)
-  const creator = isFirst && count > 0 ? creatorOf() : undefined
-  if (creator && prefixed(creator) !== wanted.address)
-    addGrant(call, { ...wanted, address: prefixed(creator) }, undefined)
+  if (GOVERNED.has(name)) assertNotReplaced(tables, address.replace(/^0x/, ''))
+  const isFirst = isFirstGrant(tables, wanted)
+  const count = addGrant(call, wanted, writerOf(call))
+  if (isFirst && count > 0) keepCreator(call, wanted, tableOwnerOf(tables, wanted.table))
   return count
 }
+
+const isFirstGrant = (tables: StateTables, { table }: Grant): boolean =>
+  hasSafeRules2(tables) && accessTable(tables).select(table).length === 0
+
+/** Adds the creator to a list that has got its first grant, because it would otherwise lose its right. Returns whether it was added. */
+function keepCreator(call: NativeFrame, first: Grant, creator: Address | undefined): boolean {
+  if (!creator || prefixed(creator) === first.address) return false
+  return addGrant(call, { ...first, address: prefixed(creator) }, undefined) > 0
+}
+
+/** Key in `_sys_config_` of a deployer that is on the list of its contract only because of the first grant. */
+const keptKey = (contract: Address): string => `kept_deployer_${contract}`
+
+const keptDeployerOf = (tables: StateTables, contract: Address): string =>
+  hasSafeRules2(tables) ? readValue(tables, keptKey(contract)) : ''
 
 function revoke(call: NativeFrame, name: ByteText, addressText: ByteText): number {
   const { tables, rules } = call
@@ -118,14 +122,32 @@ function isOfManager({ origin, isDecided }: NativeFrame, account: Table): boolea
 function grantWrite(call: NativeFrame, contract: Address, user: Address): number {
   const { tables, rules } = call
   const wanted: Grant = { table: accountTable(contract), address: prefixed(user) }
-  if (isGranted(tables, wanted)) return ResultCode.grantExists
+  const isKept = keptDeployerOf(tables, contract) === user
+  if (isGranted(tables, wanted) && !isKept) return ResultCode.grantExists
   const account = tables.open(wanted.table)
   if (account === undefined) return ResultCode.contractMissing
   if (rules.hasCommittee && !isOfManager(call, account)) return ResultCode.noAuthorized
-  return addKeeping(call, wanted, governorOf(call), () => {
-    const deployer = deployerOf(tables, contract)
-    return deployer !== undefined && isManager(account, deployer) ? deployer : undefined
-  })
+  if (isKept) {
+    // The deployer is on the list in its own right from now on.
+    writeValue(tables, keptKey(contract), '')
+    return 1
+  }
+  const isFirst = isFirstGrant(tables, wanted)
+  const count = addGrant(call, wanted, governorOf(call))
+  const deployer = isFirst && count > 0 ? deployerOf(tables, contract) : undefined
+  if (deployer !== undefined && isManager(account, deployer) && keepCreator(call, wanted, deployer))
+    writeValue(tables, keptKey(contract), deployer)
+  return count
+}
+
+/** Removes a deployer that only the first grant has listed when no other grant is left, so that the contract is open again. */
+function endKeptDeployer(tables: StateTables, contract: Address): void {
+  const deployer = keptDeployerOf(tables, contract)
+  if (deployer === '') return
+  const kept: Grant = { table: accountTable(contract), address: prefixed(deployer) }
+  if (isGranted(tables, kept) && accessTable(tables).select(kept.table).length > 1) return
+  removeGrant(tables, kept, undefined)
+  writeValue(tables, keptKey(contract), '')
 }
 
 function revokeWrite(call: NativeFrame, contract: Address, user: Address): number {
@@ -140,7 +162,9 @@ function revokeWrite(call: NativeFrame, contract: Address, user: Address): numbe
     const isCleared = isUnmanaged(call, account) && isOfCommittee(call)
     if (!isOfManager(call, account) && !isCleared) return ResultCode.noAuthorized
   }
-  return removeGrant(tables, unwanted, governorOf(call))
+  const count = removeGrant(tables, unwanted, governorOf(call))
+  if (count > 0) endKeptDeployer(tables, contract)
+  return count
 }
 
 function describe(tables: StateTables, table: string): ByteText {

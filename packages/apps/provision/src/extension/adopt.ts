@@ -7,15 +7,11 @@ import { join } from 'node:path'
 import { OWNER_FILE } from '@bcos-ts/chain-builder/internal'
 import { bareHex, toHex } from '@bcos-ts/common/internal'
 import { openPrivateKey } from '@bcos-ts/crypto/internal/pkcs11'
-import type { Address, ExtensionName } from '@bcos-ts/protocol/internal'
-import {
-  type Governors,
-  missingExtensions,
-  ownerAsGovernors,
-} from '@bcos-ts/protocol/internal/groups'
+import type { ExtensionName } from '@bcos-ts/protocol/internal'
+import { missingExtensions, ownerAsGovernors } from '@bcos-ts/protocol/internal/groups'
 import { type Terminal, UsageError } from '@bcos-ts/shell/internal'
 import { addressOfNode, forEachGroup, type LocalGroup } from './chain-folder.ts'
-import { confirm, consequenceOf, nameGovernors } from './governors-vote.ts'
+import { confirm, consequenceOf, nameGovernors, type Succession } from './governors-vote.ts'
 import { describeGovernors, readGovernors, readReplaced } from './governors.ts'
 import { readExtensions } from './group-extensions.ts'
 import { openTablesOf } from './open-tables.ts'
@@ -28,12 +24,6 @@ import { applyProposal, signProposal, type VoteOptions } from './vote.ts'
 export interface AdoptOptions extends Pick<VoteOptions, 'passwordFile' | 'encoding' | 'yes'> {
   /** Key files of members of the committee. */
   readonly account?: readonly string[]
-}
-
-/** Those who govern the first group that has governors, and those who were replaced there. */
-interface Model {
-  readonly governors: Governors
-  readonly replaced: readonly Address[]
 }
 
 interface Adoption extends LocalGroup {
@@ -50,14 +40,15 @@ export async function adoptProtections(
   options: AdoptOptions,
   terminal: Terminal,
 ): Promise<boolean> {
-  let model: Model | undefined
+  // The first group that has governors is the model for the others.
+  let model: Succession | undefined
   return forEachGroup(chain, terminal, async (group) => {
     const adoption = { ...group, options, terminal }
     const names = await switchAllOn(adoption)
     if (names?.has('closed_group') === true) return reportTables(adoption)
     const isGoverned = names !== undefined && (await setGovernors(adoption, model))
     const governors = await readGovernors(group.client)
-    model ??= governors && { governors, replaced: await readReplaced(group.client) }
+    model ??= governors && { governors, without: await readReplaced(group.client) }
     return isGoverned && reportTables(adoption)
   })
 }
@@ -117,7 +108,12 @@ async function switchOn(name: ExtensionName, adoption: Adoption): Promise<boolea
   const members = await client.getGroupPeers()
   for (const { files } of nodes) {
     if (members.includes(toHex(openPrivateKey(files.node.key).publicKey)))
-      await signProposal(file, { ...quiet, node: files.folder }, terminal)
+      await signProposal(file, { ...quiet, node: files.folder }, terminal).catch(
+        (error: unknown) => {
+          terminal.say(`The node in ${files.folder} cannot sign.`)
+          throw error
+        },
+      )
   }
   for (const account of options.account ?? [])
     await signProposal(file, { ...quiet, account }, terminal)
@@ -132,23 +128,22 @@ async function switchOn(name: ExtensionName, adoption: Adoption): Promise<boolea
 }
 
 /** A group keeps its governors, unless the first group has replaced one of them. Only the first group takes the key in the folder. */
-async function setGovernors(adoption: Adoption, model: Model | undefined): Promise<boolean> {
+async function setGovernors(adoption: Adoption, model: Succession | undefined): Promise<boolean> {
   const { chain, client, options, terminal } = adoption
   const present = await readGovernors(client)
-  if (present !== undefined && model?.replaced.some((one) => present.weights.has(one)) !== true) {
+  if (present !== undefined && model?.without?.some((one) => present.weights.has(one)) !== true) {
     terminal.print(
       `Group ${client.groupId} has ${describeGovernors(present)}. If a key is lost or stolen: bcos-ts extension replace-owner ${chain}`,
     )
     return true
   }
   if (model !== undefined) {
-    if (present !== undefined)
-      await confirm(terminal, options, await consequenceOf(client, model.governors))
-    return nameGovernors(adoption, model.governors, terminal)
+    if (present !== undefined) await confirm(terminal, options, await consequenceOf(client, model))
+    return nameGovernors(adoption, model, terminal)
   }
   const file = join(chain, OWNER_FILE)
   const owner = await accountOfKeyFile(file, client, { ...options, terminal })
-  const isNamed = await nameGovernors(adoption, ownerAsGovernors(owner), terminal)
+  const isNamed = await nameGovernors(adoption, { governors: ownerAsGovernors(owner) }, terminal)
   terminal.print(`The key of the owner is ${file}: keep a backup.`)
   return isNamed
 }

@@ -57,14 +57,23 @@ export async function forEachGroup(
     const [first, ...others] = nodes ?? nodesOf(groupId)
     const isUsed = await withClient(addressOfNode(first!), groupId, (client) =>
       use({ chain, nodes: [first!, ...others], client }),
-    )
+    ).catch((error: unknown) => {
+      if (!isBcosError(error, 'SDK_RECEIPT_TIMEOUT')) throw error
+      terminal.print(
+        `Group ${groupId} makes no blocks. Start its sealers, and repeat this command.`,
+      )
+      return false
+    })
     isDone &&= isUsed
   }
   return isDone
 }
 
 /** The nodes, beginning with one that runs the group; `undefined` if none does. */
-async function answeringFirst(nodes: readonly NodeFolder[], groupId: number) {
+export async function answeringFirst(
+  nodes: readonly NodeFolder[],
+  groupId: number,
+): Promise<readonly NodeFolder[] | undefined> {
   for (const node of nodes) {
     try {
       await withClient(addressOfNode(node), groupId, (client) => client.getBlockHashByNumber(0))

@@ -9,10 +9,9 @@ import { openPrivateKey } from '@bcos-ts/crypto/internal/pkcs11'
 import { type NodeFolder, openNodeFolder } from '@bcos-ts/node/internal'
 import { GROUP_MEMBERS_ADDRESS } from '@bcos-ts/protocol/internal'
 import {
-  encodeGovernors,
   encodeGovernorsProposal,
-  type Governors,
   governorsDigest,
+  type GovernorsProposal,
   isAfterPeriod,
 } from '@bcos-ts/protocol/internal/groups'
 import { type Client, generateAccount } from '@bcos-ts/sdk'
@@ -24,13 +23,26 @@ import {
   UsageError,
   writeJson,
 } from '@bcos-ts/shell/internal'
-import { addressOfNode, type LocalGroup } from './chain-folder.ts'
-import { describeGovernors, listOf, readGovernors, readReplaced } from './governors.ts'
+import { addressOfNode, answeringFirst, type LocalGroup } from './chain-folder.ts'
+import {
+  areSameGovernors,
+  describeGovernors,
+  listOf,
+  readGovernors,
+  readReplaced,
+} from './governors.ts'
 import { readGovernorsProposal, type SignedGovernors } from './proposal-file.ts'
 import { periodOf, withClient } from './propose.ts'
 import { addressIn, callOfEnable, isAccepted, type VoteOptions } from './vote.ts'
 
 const NODE_ID_SHOWN = 16
+
+/** A proposal without its period. */
+export type Succession = Pick<GovernorsProposal, 'governors' | 'without'>
+
+/** The file in which the signatures for a group wait. */
+export const proposalFileOf = ({ chain, client }: LocalGroup): string =>
+  join(chain, `proposal-owner-${client.groupId}.json`)
 
 /** Asks at a terminal. A script must agree with `--yes`. Throws `CLI_USAGE` unless the user agrees. */
 export async function confirm(
@@ -44,9 +56,14 @@ export async function confirm(
 }
 
 /** Says what these governors would change in the client's group. */
-export async function consequenceOf(client: Client, governors: Governors): Promise<string> {
+export async function consequenceOf(
+  client: Client,
+  { governors, without = [] }: Succession,
+): Promise<string> {
   const present = (await readGovernors(client))?.weights.keys() ?? []
-  const losers = [...present].filter((account) => !governors.weights.has(account))
+  const losers = [...new Set([...present, ...without])].filter(
+    (account) => !governors.weights.has(account),
+  )
   const loss = losers.length === 0 ? '' : `, and ${listOf(losers)} would lose all rights for good`
   return `group ${client.groupId} would get ${describeGovernors(governors)}${loss}`
 }
@@ -56,15 +73,16 @@ export async function consequenceOf(client: Client, governors: Governors): Promi
  * resolves with `false`. Throws `CLI_USAGE` and `CLI_PROBE_FAILED`.
  */
 export async function nameGovernors(
-  { chain, nodes, client }: LocalGroup,
-  governors: Governors,
+  group: LocalGroup,
+  succession: Succession,
   terminal: Terminal,
 ): Promise<boolean> {
+  const [{ nodes, client }, { governors }] = [group, succession]
   const replaced = (await readReplaced(client)).filter((one) => governors.weights.has(one))
   if (replaced.length > 0)
     throw new ProbeFailedError(`group ${client.groupId} has replaced ${listOf(replaced)} for good`)
-  const file = join(chain, `proposal-owner-${client.groupId}.json`)
-  let signed = await pendingOrNew(file, client, governors)
+  const file = proposalFileOf(group)
+  let signed = await pendingOrNew(file, client, succession)
   const members = await client.getGroupPeers()
   for (const node of nodes) {
     if (members.includes(toHex(openPrivateKey(node.files.node.key).publicKey)))
@@ -76,7 +94,7 @@ export async function nameGovernors(
   }
   await save(file, signed)
   terminal.print(
-    `Repeat this command after they have run: bcos-ts extension sign ${file} --node FOLDER`,
+    `Each of them runs: bcos-ts extension sign ${file} --node FOLDER. Send their copies with "bcos-ts extension apply COPY… --rpc URL", and repeat this command.`,
   )
   return false
 }
@@ -84,16 +102,18 @@ export async function nameGovernors(
 async function pendingOrNew(
   file: string,
   client: Client,
-  governors: Governors,
+  { governors, without = [] }: Succession,
 ): Promise<SignedGovernors> {
   const [group, genesis] = [client.groupId, bareHex(await client.getBlockHashByNumber(0))]
   const found = existsSync(file) ? await readGovernorsProposal([file]) : undefined
   if (found === undefined || (await hasLapsed(found, client))) {
-    const proposal = { ...(await periodOf({}, client)), governors }
+    const proposal = { ...(await periodOf({}, client)), governors, without }
     return { group, genesis, proposal, signatures: [] }
   }
   // Other members have had the file, and these keys sign it without showing it.
-  const isSame = encodeGovernors(found.proposal.governors) === encodeGovernors(governors)
+  const isSame =
+    areSameGovernors(found.proposal.governors, governors) &&
+    new Set(found.proposal.without).isSubsetOf(new Set(without))
   if (isSame && found.group === group && found.genesis === genesis) return found
   throw new UsageError(
     file,
@@ -192,7 +212,7 @@ async function assertCurrent(signed: SignedGovernors, client: Client): Promise<v
     throw new ProbeFailedError('the proposal has lapsed; make a new one')
 }
 
-/** Adds the signature of a running node to the file, after its operator has agreed. Throws `CLI_USAGE` and `CLI_PROBE_FAILED`. */
+/** Adds the signature of a node to the file, after its operator has agreed. For a stopped node, `rpc` names another. Throws `CLI_USAGE` and `CLI_PROBE_FAILED`. */
 export async function signGovernors(
   file: string,
   options: VoteOptions,
@@ -201,9 +221,11 @@ export async function signGovernors(
   if (options.node === undefined) throw new UsageError('--node', 'only nodes sign for a new owner')
   const found = await readGovernorsProposal([file])
   const node = await openNodeFolder(join(options.node, 'config.ini'))
-  await withClient(addressOfNode(node), found.group, async (client) => {
+  const isRunning = (await answeringFirst([node], found.group)) !== undefined
+  const address = isRunning ? addressOfNode(node) : await addressIn(options)
+  await withClient(address, found.group, async (client) => {
     await assertCurrent(found, client)
-    await confirm(terminal, options, await consequenceOf(client, found.proposal.governors))
+    await confirm(terminal, options, await consequenceOf(client, found.proposal))
     const signed = await withSignature(found, node, client)
     await save(file, signed)
     await send(client, signed, { terminal, isSent: false })

@@ -52,3 +52,9 @@ export const listOf = (accounts: Iterable<Address>): string =>
 export function describeGovernors({ weights, threshold }: Governors): string {
   return `the ${threshold === undefined ? 'owner' : 'committee'} ${listOf(weights.keys())}`
 }
+
+/** Whether the accounts, their weights and the threshold are the same, in any order. */
+export function areSameGovernors(one: Governors, other: Governors): boolean {
+  if (one.threshold !== other.threshold || one.weights.size !== other.weights.size) return false
+  return one.weights.entries().every(([account, weight]) => other.weights.get(account) === weight)
+}

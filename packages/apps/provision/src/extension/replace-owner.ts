@@ -2,17 +2,13 @@
  * Replaces those who govern the open groups of a chain, with the keys of all sealers (guides/who-may-write).
  * @module
  */
-import { existsSync } from 'node:fs'
+import { existsSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
 import { newOwner, OWNER_FILE } from '@bcos-ts/chain-builder/internal'
 import { bareHex, isHex, systemRandom } from '@bcos-ts/common/internal'
 import { moveFile } from '@bcos-ts/common/internal/files'
 import type { Address } from '@bcos-ts/protocol/internal'
-import {
-  encodeGovernors,
-  type Governors,
-  ownerAsGovernors,
-} from '@bcos-ts/protocol/internal/groups'
+import { type Governors, ownerAsGovernors } from '@bcos-ts/protocol/internal/groups'
 import { type Client, generateAccount, Permission } from '@bcos-ts/sdk'
 import {
   addressOf,
@@ -25,8 +21,14 @@ import {
   writeNew,
 } from '@bcos-ts/shell/internal'
 import { forEachGroup, type LocalGroup } from './chain-folder.ts'
-import { confirm, consequenceOf, nameGovernors } from './governors-vote.ts'
-import { describeGovernors, listOf, readGovernors, readReplaced } from './governors.ts'
+import { confirm, consequenceOf, nameGovernors, proposalFileOf } from './governors-vote.ts'
+import {
+  areSameGovernors,
+  describeGovernors,
+  listOf,
+  readGovernors,
+  readReplaced,
+} from './governors.ts'
 import type { VoteOptions } from './vote.ts'
 
 /** The new key until all groups have it. A repeated command goes on with it. */
@@ -88,7 +90,9 @@ export async function replaceOwner(
   })
   if (replacement === undefined)
     throw new ProbeFailedError('no group of this chain can have an owner')
-  if (isDone && named === undefined) takeNewKey(chain, terminal)
+  if (named !== undefined) return isDone
+  if (isDone) takeNewKey(chain, terminal)
+  else terminal.print(`Until all groups have the new owner, its key is ${newFile}.`)
   return isDone
 }
 
@@ -96,7 +100,10 @@ function governorsNamed(texts: readonly string[]): Governors {
   const accounts = texts.map((text) => bareHex(text.trim()).toLowerCase())
   const wrong = accounts.findIndex((one) => !isHex(one, ADDRESS_BYTES) || /^0+$/.test(one))
   if (wrong >= 0)
-    throw new UsageError('--owner', `"${texts[wrong]}" is not an account of 40 hexadecimal digits`)
+    throw new UsageError(
+      '--owner',
+      `"${texts[wrong]}" is not an account: 40 hexadecimal digits that are not all 0`,
+    )
   const weights = new Map(accounts.map((account) => [account, 1]))
   return { weights, threshold: weights.size > 1 ? MAJORITY_PERCENT : undefined }
 }
@@ -122,19 +129,24 @@ async function replaceIn(
   const accounts = [...(present?.weights.keys() ?? [])]
   const isKept =
     present !== undefined &&
-    (encodeGovernors(present) === encodeGovernors(governors) ||
-      !accounts.some((account) => former.has(account)))
+    (areSameGovernors(present, governors) || !accounts.some((account) => former.has(account)))
   if (isKept) {
     terminal.print(`Group ${client.groupId} keeps ${describeGovernors(present)}.`)
+    rmSync(proposalFileOf(group), { force: true })
     return true
   }
-  if (accounts.length > 1) await confirm(terminal, options, await consequenceOf(client, governors))
+  const succession = {
+    governors,
+    without: [...former].filter((one) => !governors.weights.has(one)),
+  }
+  if (present?.threshold !== undefined)
+    await confirm(terminal, options, await consequenceOf(client, succession))
   const permission = new Permission({ client, account: generateAccount(await client.suite()) })
   const granted = [...(await permission.list('node')), ...(await permission.list('systemConfig'))]
   const others = new Set(granted.map(({ address }) => bareHex(address))).difference(
     new Set(accounts),
   )
-  if (!(await nameGovernors(group, governors, terminal))) return false
+  if (!(await nameGovernors(group, succession, terminal))) return false
   if (others.size > 0)
     terminal.print(
       `These accounts no longer change its nodes or settings: ${listOf(others)}. For each that you trust, type grantNodeManager or grantSysConfigManager again.`,

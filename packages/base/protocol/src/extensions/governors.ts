@@ -24,9 +24,12 @@ export interface Governors {
 /** What all sealers sign. */
 export interface GovernorsProposal extends Period {
   readonly governors: Governors
+  /** Further accounts that count as replaced, because another group has replaced them. @default none */
+  readonly without?: readonly Address[]
 }
 
-const PROPOSAL = /^(?:owner=(\w+)|committee=(\d\d?);(\S+)) (.+)$/
+const PROPOSAL = /^(?:owner=(\w+)|committee=(\d\d?);(\S+)) ([^,]+)(?:, without (\S+))?$/
+const ACCOUNT = /^[0-9a-f]{40}$/
 const MEMBER = /^([0-9a-f]{40}):([1-9]\d{0,14})$/
 
 /** A single owner. */
@@ -35,19 +38,21 @@ export function ownerAsGovernors(owner: Address): Governors {
 }
 
 /** `owner=ACCOUNT`, or `committee=THRESHOLD;ACCOUNT:WEIGHT,…`. */
-export function encodeGovernors({ weights, threshold }: Governors): string {
+function encodeGovernors({ weights, threshold }: Governors): string {
   if (threshold === undefined) return `owner=${[...weights.keys()].join()}`
   return `committee=${threshold};${Array.from(weights, (member) => member.join(':')).join()}`
 }
 
 /** As one line that people can read. */
 export function encodeGovernorsProposal(proposal: GovernorsProposal): string {
-  return `${encodeGovernors(proposal.governors)} ${encodePeriod(proposal)}`
+  const { governors, without = [] } = proposal
+  const end = without.length === 0 ? '' : `, without ${without.join()}`
+  return `${encodeGovernors(governors)} ${encodePeriod(proposal)}${end}`
 }
 
 /** `undefined` for another text. */
 export function decodeGovernorsProposal(text: string): GovernorsProposal | undefined {
-  const [, owner, threshold, members = `${owner}:1`, when = ''] = PROPOSAL.exec(text) ?? []
+  const [, owner, threshold, members = `${owner}:1`, when = '', others] = PROPOSAL.exec(text) ?? []
   const period = decodePeriod(when)
   const weights = new Map<Address, number>()
   for (const member of members.split(',')) {
@@ -56,7 +61,9 @@ export function decodeGovernorsProposal(text: string): GovernorsProposal | undef
     weights.set(account, Number(weight))
   }
   const governors = { weights, threshold: threshold === undefined ? undefined : Number(threshold) }
-  const proposal = period && { ...period, governors }
+  const without = others?.split(',') ?? []
+  if (without.some((account) => !ACCOUNT.test(account) || weights.has(account))) return undefined
+  const proposal = period && { ...period, governors, without }
   // A proposal has one text. This refuses a repeated account.
   return proposal && encodeGovernorsProposal(proposal) === text ? proposal : undefined
 }

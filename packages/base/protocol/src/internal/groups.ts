@@ -14,7 +14,6 @@ export {
 export { genesisKeysOf, plainExtensionsOf } from '../extensions/genesis.ts'
 export {
   decodeGovernorsProposal,
-  encodeGovernors,
   encodeGovernorsProposal,
   type Governors,
   governorsDigest,

@@ -119,7 +119,7 @@ export class Runner {
       const level = isBcosError(failure) ? 'debug' : 'error'
       this.#log.log(level, 'Method failed', { method, reason: messageOf(failure) })
     } else if (failure.code === 'RPC_TIME_UNIT' && this.#mayLogRefusal()) {
-      // The official console does not show the text of an error, which names the way on.
+      // Not every official SDK shows the text of an error, which names the way on.
       this.#log.warn('Deployment refused', { code: failure.code, reason: failure.message })
     }
     return DIALECTS[dialect].failure(id, error)

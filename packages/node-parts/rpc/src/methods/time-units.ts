@@ -41,6 +41,6 @@ export function assertTimeUnitsFit(
     'RPC_TIME_UNIT',
     `: its number ${seconds} looks like seconds, but block.timestamp counts milliseconds in this group. ` +
       'Multiply each duration by 1000. If the contract is correct, the owner of the group admits it: ' +
-      `start the console with -pem owner.pem, and type: grantUserTableManager ${name} 0x${transaction.sender(suite)}`,
+      `start the console as in "start.sh GROUP -pem owner.pem", and type: grantUserTableManager ${name} 0x${transaction.sender(suite)}`,
   )
 }
