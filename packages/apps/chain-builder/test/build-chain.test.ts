@@ -96,6 +96,7 @@ describe('the configuration of a chain', () => {
     expect(genesis).toEqual({
       ...reference['group.1.genesis'],
       'group.timestamp': genesis['group.timestamp'],
+      'group.safe_rules_2': 'true',
       '.consensus': 'only with bcos-ts',
       'group.owner': plan.owner,
       'tx.direct_calls': 'true',
