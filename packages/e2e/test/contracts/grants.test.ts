@@ -196,9 +196,11 @@ it('hands the group to another account only if the user insists', async () => {
   expect(await governance.listCommitteeMembers()).toEqual([])
   const ann = await addressOf('ann')
   await run('ann', `grantCommitteeMember ${ann}`, '--yes')
-  await run('ann', `revokeCommitteeMember ${ann}`)
+  expect(await refusal('ann', `revokeCommitteeMember ${ann}`)).toContain('The last member')
+  expect((await attempt('ann', `grantCommitteeMember ${self}`, '--yes')).text).toContain(
+    'was replaced',
+  )
 
-  await run('ann', `grantCommitteeMember ${self}`)
   expect(await refusal('ann', `grantCommitteeMember ${TYPO}`)).toContain('may be mistyped')
   await run('ann', `grantCommitteeMember ${await addressOf('bob')}`)
   expect(await governance.listCommitteeMembers()).toHaveLength(2)
