@@ -71,9 +71,11 @@ it('a new owner takes over all groups, and a new group gets those who govern now
   expect(ofStopped).toEqual(said(true, 'are complete'))
   other.start()
   await allConnected(chain.nodes)
-  expect(await run('apply', files[0]!, '--rpc', other.url)).toEqual(said(true, 'Group 1 has'))
+  expect(await run('apply', files[0]!, '--rpc', other.url)).toEqual(
+    said(true, accomplice.address0x),
+  )
   renameSync(settings, `${settings}.away`)
-  expect(await run('replace-owner', chain.folder)).toEqual(said(true, accomplice.address0x))
+  expect(await run('replace-owner', chain.folder)).toEqual(said(true, 'Group 2 has'))
   renameSync(`${settings}.away`, settings)
   const second = chain.owner()!
   for (const groupId of [1, 2]) {

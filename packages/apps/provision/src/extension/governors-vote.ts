@@ -29,6 +29,7 @@ import {
   describeGovernors,
   listOf,
   readGovernors,
+  readManagers,
   readReplaced,
 } from './governors.ts'
 import { readGovernorsProposal, type SignedGovernors } from './proposal-file.ts'
@@ -190,13 +191,18 @@ async function send(
     terminal.print(`Group ${signed.group} gets ${named} when these nodes have signed too: ${ids}`)
     return false
   }
-  if (isSent && !isAccepted(await client.send(anybody, { to, data })))
+  if (!isSent) {
+    terminal.print('The signatures are complete. Send them with: bcos-ts extension apply')
+    return true
+  }
+  const managers = await readManagers(client)
+  if (!isAccepted(await client.send(anybody, { to, data })))
     throw new ProbeFailedError('the group has changed; try again')
-  terminal.print(
-    isSent
-      ? `Group ${signed.group} has ${named}.`
-      : 'The signatures are complete. Send them with: bcos-ts extension apply',
-  )
+  terminal.print(`Group ${signed.group} has ${named}.`)
+  if (managers.size > 0)
+    terminal.print(
+      `These grants for its nodes and settings have ended: ${listOf(managers)}. For each account that you trust, type grantNodeManager or grantSysConfigManager again.`,
+    )
   return true
 }
 

@@ -6,7 +6,14 @@ import { bareHex, concatBytes, isBcosError } from '@bcos-ts/common/internal'
 import { decodeAbi, encodeAbi, selectorOf } from '@bcos-ts/protocol/abi'
 import { type Address, ResultCode } from '@bcos-ts/protocol/internal'
 import { type Governors, ownerAsGovernors, REPLACED_KEY } from '@bcos-ts/protocol/internal/groups'
-import { type Client, generateAccount, Governance, NativeAddress } from '@bcos-ts/sdk'
+import {
+  type Client,
+  generateAccount,
+  Governance,
+  NativeAddress,
+  Permission,
+  type PermissionKind,
+} from '@bcos-ts/sdk'
 
 /** The committee of the client's group, or else its owner; `undefined` without both. */
 export async function readGovernors(client: Client): Promise<Governors | undefined> {
@@ -43,6 +50,15 @@ export async function readReplaced(client: Client): Promise<readonly Address[]> 
     if (isBcosError(error, 'SDK_RPC_ERROR')) return []
     throw error
   }
+}
+
+/** The accounts that may change nodes or settings by a grant, and not as members of the committee. */
+export async function readManagers(client: Client): Promise<ReadonlySet<Address>> {
+  const permission = new Permission({ client, account: generateAccount(await client.suite()) })
+  const listed = async (kind: PermissionKind) =>
+    new Set((await permission.list(kind)).map(({ address }) => bareHex(address)))
+  const managers = (await listed('node')).union(await listed('systemConfig'))
+  return managers.difference(await listed('permission'))
 }
 
 export const listOf = (accounts: Iterable<Address>): string =>

@@ -9,7 +9,7 @@ import { bareHex, isHex, systemRandom } from '@bcos-ts/common/internal'
 import { moveFile } from '@bcos-ts/common/internal/files'
 import type { Address } from '@bcos-ts/protocol/internal'
 import { type Governors, ownerAsGovernors } from '@bcos-ts/protocol/internal/groups'
-import { type Client, generateAccount, Permission } from '@bcos-ts/sdk'
+import type { Client } from '@bcos-ts/sdk'
 import {
   addressOf,
   existingPassword,
@@ -22,13 +22,7 @@ import {
 } from '@bcos-ts/shell/internal'
 import { forEachGroup, type LocalGroup } from './chain-folder.ts'
 import { confirm, consequenceOf, nameGovernors, proposalFileOf } from './governors-vote.ts'
-import {
-  areSameGovernors,
-  describeGovernors,
-  listOf,
-  readGovernors,
-  readReplaced,
-} from './governors.ts'
+import { areSameGovernors, describeGovernors, readGovernors, readReplaced } from './governors.ts'
 import type { VoteOptions } from './vote.ts'
 
 /** The new key until all groups have it. A repeated command goes on with it. */
@@ -141,17 +135,7 @@ async function replaceIn(
   }
   if (present?.threshold !== undefined)
     await confirm(terminal, options, await consequenceOf(client, succession))
-  const permission = new Permission({ client, account: generateAccount(await client.suite()) })
-  const granted = [...(await permission.list('node')), ...(await permission.list('systemConfig'))]
-  const others = new Set(granted.map(({ address }) => bareHex(address))).difference(
-    new Set(accounts),
-  )
-  if (!(await nameGovernors(group, succession, terminal))) return false
-  if (others.size > 0)
-    terminal.print(
-      `These accounts no longer change its nodes or settings: ${listOf(others)}. For each that you trust, type grantNodeManager or grantSysConfigManager again.`,
-    )
-  return true
+  return nameGovernors(group, succession, terminal)
 }
 
 /** The former key is kept, because its account may own contracts or money. */
