@@ -4,7 +4,7 @@
  */
 import { existsSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
-import { bareHex, fromHex, systemClock, toHex } from '@bcos-ts/common/internal'
+import { bareHex, fromHex, toHex } from '@bcos-ts/common/internal'
 import { openPrivateKey } from '@bcos-ts/crypto/internal/pkcs11'
 import { type NodeFolder, openNodeFolder } from '@bcos-ts/node/internal'
 import { GROUP_MEMBERS_ADDRESS } from '@bcos-ts/protocol/internal'
@@ -12,7 +12,6 @@ import {
   encodeGovernorsProposal,
   governorsDigest,
   type GovernorsProposal,
-  isAfterPeriod,
 } from '@bcos-ts/protocol/internal/groups'
 import { type Client, generateAccount } from '@bcos-ts/sdk'
 import {
@@ -33,7 +32,7 @@ import {
   readReplaced,
 } from './governors.ts'
 import { readGovernorsProposal, type SignedGovernors } from './proposal-file.ts'
-import { periodOf, withClient } from './propose.ts'
+import { hasLapsed, periodOf, withClient } from './propose.ts'
 import { addressIn, callOfEnable, isAccepted, type VoteOptions } from './vote.ts'
 
 const NODE_ID_SHOWN = 16
@@ -107,7 +106,7 @@ async function pendingOrNew(
 ): Promise<SignedGovernors> {
   const [group, genesis] = [client.groupId, bareHex(await client.getBlockHashByNumber(0))]
   const found = existsSync(file) ? await readGovernorsProposal([file]) : undefined
-  if (found === undefined || (await hasLapsed(found, client))) {
+  if (found === undefined || (await hasLapsed(found.proposal, client))) {
     const proposal = { ...(await periodOf({}, client)), governors, without }
     return { group, genesis, proposal, signatures: [] }
   }
@@ -120,11 +119,6 @@ async function pendingOrNew(
     file,
     `it proposes ${describeGovernors(found.proposal.governors)} for group ${found.group}. Nothing was signed. Delete it, and repeat this command`,
   )
-}
-
-async function hasLapsed({ proposal }: SignedGovernors, client: Client): Promise<boolean> {
-  const next = { number: (await client.getBlockNumber()) + 1, timeMs: systemClock.nowMs() }
-  return isAfterPeriod(next, proposal)
 }
 
 const save = (file: string, signed: SignedGovernors): Promise<void> =>
@@ -214,7 +208,7 @@ async function assertCurrent(signed: SignedGovernors, client: Client): Promise<v
     throw new ProbeFailedError(
       `the proposal is for another chain than group ${signed.group} of this node`,
     )
-  if (await hasLapsed(signed, client))
+  if (await hasLapsed(signed.proposal, client))
     throw new ProbeFailedError('the proposal has lapsed; make a new one')
 }
 

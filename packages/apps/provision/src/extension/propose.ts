@@ -19,7 +19,8 @@ import {
   extensionNames,
   EXTENSIONS,
   extensionsIncludedIn,
-  extensionsOf,
+  extensionsToKnow,
+  isAfterPeriod,
   NO_LAST_BLOCK,
   type Period,
   proposalFieldsOf,
@@ -125,6 +126,12 @@ export async function periodOf(
   return { firstBlock, lastBlock: NO_LAST_BLOCK, untilMs: nowMs + VOTE_LIFETIME_MS }
 }
 
+/** Whether the next block of the client's group would come after the period. */
+export async function hasLapsed(period: Period, client: Client): Promise<boolean> {
+  const next = { number: (await client.getBlockNumber()) + 1, timeMs: systemClock.nowMs() }
+  return isAfterPeriod(next, period)
+}
+
 async function valueOf(
   name: ExtensionName,
   { chainId, member = [] }: ProposeOptions,
@@ -166,21 +173,15 @@ export async function withClient<T>(
 /** Throws `CLI_PROBE_FAILED` unless the node of the client knows the extension, and its group can have it. */
 export async function assertPossible(
   client: Client,
-  {
-    name,
-    untilMs,
-    ...included
-  }: Pick<ExtensionProposal, 'name' | 'untilMs' | 'hasDirectCalls' | 'extensions'>,
+  proposal: Parameters<typeof extensionsToKnow>[0],
 ): Promise<void> {
   const known = await client.getExtensions().catch((error: unknown) => {
     if (isBcosError(error, 'SDK_RPC_ERROR') && error.details['rpcCode'] === UNKNOWN_METHOD)
       return undefined
     throw error
   })
-  const needed = [name, ...extensionsOf(included)]
-  // A node from before that extension cannot read the time in a proposal, and would stop at its block.
-  if (untilMs !== undefined) needed.push('safe_rules_2')
-  const unknown = needed.find((one) => known?.[one] === undefined)
+  const { name } = proposal
+  const unknown = extensionsToKnow(proposal).find((one) => known?.[one] === undefined)
   if (unknown !== undefined) {
     throw new ProbeFailedError(
       `the node does not know the extension ${unknown}: it is a C++ node or an older release; run this release on it`,

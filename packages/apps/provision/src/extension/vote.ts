@@ -5,7 +5,7 @@
 import { existsSync } from 'node:fs'
 import { dirname, join, resolve } from 'node:path'
 import { ownerFileOf } from '@bcos-ts/chain-builder/internal'
-import { bareHex, concatBytes, fromHex, systemClock, toHex } from '@bcos-ts/common/internal'
+import { bareHex, concatBytes, fromHex, toHex } from '@bcos-ts/common/internal'
 import { type CryptoSuite, type Signer, signWith } from '@bcos-ts/crypto/internal'
 import { curveOf, type EcKeyPair } from '@bcos-ts/crypto/internal/key-file'
 import { isPkcs11Uri, openPrivateKey } from '@bcos-ts/crypto/internal/pkcs11'
@@ -18,7 +18,6 @@ import {
   type ExtensionProposal,
   GROUP_MEMBERS_ADDRESS,
 } from '@bcos-ts/protocol/internal'
-import { isAfterPeriod } from '@bcos-ts/protocol/internal/groups'
 import { GroupSignature } from '@bcos-ts/protocol/internal/hidden'
 import { accountOfSigner, type Client, generateAccount } from '@bcos-ts/sdk'
 import type { NodeAddress } from '@bcos-ts/sdk/internal'
@@ -43,7 +42,7 @@ import { urlOfNode } from '../url-of-node.ts'
 import { assertOwnChainId, chainIdsOf, recordSigned, runningChainIds } from './chain-ids.ts'
 import { readGovernors } from './governors.ts'
 import { proposalJson, readProposal, type SignedProposal } from './proposal-file.ts'
-import { assertPossible, withClient } from './propose.ts'
+import { assertPossible, hasLapsed, withClient } from './propose.ts'
 
 const NODE_ID_SHOWN = 16
 
@@ -267,8 +266,7 @@ function withGroup<T>(
     await assertPossible(client, proposal)
     if (proposal.name === 'ethereum')
       assertOwnChainId({ group, proposal }, await runningChainIds(client))
-    const next = { number: (await client.getBlockNumber()) + 1, timeMs: systemClock.nowMs() }
-    if (isAfterPeriod(next, proposal))
+    if (await hasLapsed(proposal, client))
       throw new ProbeFailedError('the proposal has lapsed; delete its file, and make a new one')
     return use(client, await client.suite())
   })

@@ -51,7 +51,9 @@ export function proposalFieldsOf(
 }
 
 /** The extensions that a release must know to read a proposal. Periods with a time came with `safe_rules_2`. */
-export function extensionsToKnow(proposal: ExtensionProposal): readonly ExtensionName[] {
+export function extensionsToKnow(
+  proposal: Pick<ExtensionProposal, 'name' | 'untilMs' | 'hasDirectCalls' | 'extensions'>,
+): readonly ExtensionName[] {
   const ofPeriod = proposal.untilMs === undefined ? [] : (['safe_rules_2'] as const)
   return [proposal.name, ...extensionsOf(proposal), ...ofPeriod]
 }
