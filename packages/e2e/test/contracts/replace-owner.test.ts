@@ -1,7 +1,7 @@
 // @module-tag long
 /** The sealers of a running chain replace a lost or stolen key, and no group goes back to it. */
 import { execFile } from 'node:child_process'
-import { existsSync, readdirSync, readFileSync, renameSync, rmSync } from 'node:fs'
+import { existsSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { allConnected } from '@bcos-ts/chain-builder/internal'
 import { parseHostList } from '@bcos-ts/provision'
@@ -119,6 +119,10 @@ it('a new owner takes over all groups, and a new group gets those who govern now
 
   // All keys of the committee are lost, and so is the file.
   rmSync(join(chain.folder, 'owner.pem'))
+  const pending = join(chain.folder, 'owner.new.pem')
+  writeFileSync(pending, 'damaged')
+  expect(await run('replace-owner', chain.folder)).toEqual(said(false, pending))
+  rmSync(pending)
   expect(await run('replace-owner', chain.folder)).toEqual(said(false, '--yes'))
   expect(existsSync(join(chain.folder, 'owner.pem'))).toBe(false)
   expect(await run('replace-owner', chain.folder, '--yes')).toEqual(said(true, 'keep a backup'))

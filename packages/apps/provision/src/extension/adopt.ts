@@ -40,28 +40,35 @@ export async function adoptProtections(
   options: AdoptOptions,
   terminal: Terminal,
 ): Promise<boolean> {
-  // The first group that has governors is the model for the others.
+  // Only the first open group is a model for the others. Another party may govern a later one.
+  let hasSeenOpenGroup = false
   let model: Succession | undefined
   return forEachGroup(chain, terminal, async (group) => {
     const adoption = { ...group, options, terminal }
-    const names = await switchAllOn(adoption)
-    if (names?.has('closed_group') === true) return reportTables(adoption)
-    const isGoverned = names !== undefined && (await setGovernors(adoption, model))
-    const governors = await readGovernors(group.client)
+    const { names } = await readExtensions(
+      group.nodes[0]!.group(group.client.groupId),
+      group.client,
+    )
+    const isClosed = names.has('closed_group')
+    const isModel = !isClosed && !hasSeenOpenGroup
+    hasSeenOpenGroup ||= !isClosed
+    const hasRules = await switchAllOn(adoption)
+    const isGoverned = hasRules && (isClosed || (await setGovernors(adoption, model)))
+    const governors = isModel ? await readGovernors(group.client) : undefined
     model ??= governors && { governors, without: await readReplaced(group.client) }
     return isGoverned && reportTables(adoption)
   })
 }
 
-/** Resolves with the extensions of the group once it lacks none; `undefined` while signatures are missing. */
-async function switchAllOn(adoption: Adoption): Promise<ReadonlySet<ExtensionName> | undefined> {
+/** Resolves with `true` once the group lacks no extension, and with `false` while signatures are missing. */
+async function switchAllOn(adoption: Adoption): Promise<boolean> {
   const { nodes, client } = adoption
   for (;;) {
     const { names } = await readExtensions(nodes[0]!.group(client.groupId), client)
     // A vote switches the extensions that it includes on too, so the list is read again.
     const [name] = missingExtensions(names)
-    if (name === undefined) return names
-    if (!(await switchOn(name, adoption))) return undefined
+    if (name === undefined) return true
+    if (!(await switchOn(name, adoption))) return false
   }
 }
 
@@ -127,7 +134,7 @@ async function switchOn(name: ExtensionName, adoption: Adoption): Promise<boolea
   return isOn
 }
 
-/** A group keeps its governors, unless the first group has replaced one of them. Only the first group takes the key in the folder. */
+/** A group keeps its governors, unless the first group has replaced one of them. Without a model, a group takes the key in the folder. */
 async function setGovernors(adoption: Adoption, model: Succession | undefined): Promise<boolean> {
   const { chain, client, options, terminal } = adoption
   const present = await readGovernors(client)

@@ -5,7 +5,7 @@
 import { existsSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
 import { newOwner, OWNER_FILE } from '@bcos-ts/chain-builder/internal'
-import { bareHex, isHex, systemRandom } from '@bcos-ts/common/internal'
+import { bareHex, isBcosError, isHex, systemRandom } from '@bcos-ts/common/internal'
 import { moveFile } from '@bcos-ts/common/internal/files'
 import type { Address } from '@bcos-ts/protocol/internal'
 import { type Governors, ownerAsGovernors } from '@bcos-ts/protocol/internal/groups'
@@ -17,6 +17,7 @@ import {
   openAccountFile,
   ProbeFailedError,
   type Terminal,
+  UnreadableFileError,
   UsageError,
   writeNew,
 } from '@bcos-ts/shell/internal'
@@ -51,7 +52,15 @@ export async function accountOfKeyFile(
     await writeNew(file, key!.content, key!.mode)
   }
   const ask = () => existingPassword(terminal, file, options)
-  return bareHex(addressOf(await keyOfFile(await openAccountFile(file), ask)))
+  const opened = await openAccountFile(file).catch((error: unknown) => {
+    if (!isBcosError(error, 'CRYPTO_INVALID_PEM')) throw error
+    throw new UnreadableFileError(
+      file,
+      'it is no key. Restore it, or move it away to get a new one',
+      error,
+    )
+  })
+  return bareHex(addressOf(await keyOfFile(opened, ask)))
 }
 
 interface Replacement {
